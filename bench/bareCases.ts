@@ -41,7 +41,8 @@ async function goOn(ask: Ask, { county, id, office, path }: Asked, entries: numb
   await ask('waiting', 'select side, node_id from cases.turn where county = $1 and case_id = $2 and done_on is null', [county, id])
   await ask(
     'alike',
-    `select cases.alike((select array_agg(identity_hash) from cases.concerned where county = $1 and case_id = $2), 'disability-subsidy', $2)`,
+    `select k.number from cases.concerning(array(select identity_hash from cases.concerned where county = $1 and case_id = $2)) c
+     join cases.case k on k.county = c.county and k.id = c.case_id where k.procedure = 'disability-subsidy' and k.id <> $2 and k.closed_on is null`,
     [county, id],
   )
 }

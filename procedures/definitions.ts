@@ -48,6 +48,7 @@ import { disabilitySubsidy } from './services/disabilitySubsidy.ts'
 import { findHeld, kinds } from './services/held.ts'
 import { mandate } from './services/mandate.ts'
 import { seniorCard } from './services/seniorCard.ts'
+import { serviceComplaint } from './services/serviceComplaint.ts'
 import { appointment } from './stations/appointment.ts'
 import { inspection } from './stations/inspection.ts'
 
@@ -56,6 +57,7 @@ export const written: readonly Procedure[] = [
   disabilitySubsidy,
   seniorCard,
   mandate,
+  serviceComplaint,
   promise,
   rectification,
   roomLoan,

@@ -117,6 +117,8 @@ const words: Readonly<Record<string, readonly [zh: string, en: string]>> = {
   deliver: ['送达', 'to deliver'],
   supply: ['容缺补交', 'to bring what was promised'],
   link: ['特殊环节最长', 'a special link at the longest'],
+  untrue: ['承诺不实后不适用', 'no promise after an untrue one'],
+  paid: ['给付过的再批须说明', 'a second payment needs a reason'],
   former: ['旧版表格还能用', 'a former form still counts'],
   window: ['窗口办结', 'at the counter'],
   objectionWd: ['异议几个工作日', 'objection (working days)'],

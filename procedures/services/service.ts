@@ -106,6 +106,17 @@ function inThreeHands(item: Item, form: Form): Addition {
         to: [...(item.byPromise ? [{ when: 'answers.promise', to: 'CHECKING' }] : []), ...accepted],
         ...(!item.byPromise && { bulk: true }),
       },
+      ...(item.byPromise && {
+        acceptAsUsual: {
+          words: say('按一般程序受理', 'Accept the usual way'),
+          from: 'RECEIVED',
+          by: 'window',
+          to: accepted,
+          when: 'answers.promise',
+          form: 'reason',
+          anytime: true,
+        },
+      }),
       silence: {
         words: say('逾期未告知，视为受理', 'Accepted by silence'),
         from: 'RECEIVED',
@@ -124,6 +135,16 @@ function inThreeHands(item: Item, form: Form): Addition {
       },
       grant: { words: say('批准', 'Grant'), from: 'DECIDING', by: 'head', to: ways, when: 'answers.fits', notWhoDid, ...decided },
       refuse: { words: say('不予批准', 'Refuse'), from: 'DECIDING', by: 'head', to: 'REFUSED', form: 'reason', notWhoDid },
+      distinguish: {
+        words: say('说明不是重复申请', 'Say why it is no duplicate'),
+        from: 'DECIDING',
+        by: 'head',
+        to: 'same',
+        form: 'reason',
+        most: 1,
+        anytime: true,
+        notWhoDid,
+      },
       giveBack: {
         words: say('退回再审', 'Have it examined again'),
         from: 'DECIDING',

@@ -5,8 +5,9 @@ import type { OpenWork } from '#organisations'
 import { type Context, type Job, type RawBuilder, type Services, sql } from '#platform'
 import { clocksOf, dueHere, isOffice, machineStep, permissionOf, waitOf, waitsFor } from '#procedures'
 import { addDays, dayOf, isPublished } from '#rules'
-import { followOffices, move, reckonAgain, tellMoved } from './move.ts'
+import { move, reckonAgain, tellMoved } from './move.ts'
 import { handsIn, placeFor } from './sides.ts'
+import { followOffices } from './turns.ts'
 import { readWhole, type Whole } from './whole.ts'
 
 const atOnce = 100

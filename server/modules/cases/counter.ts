@@ -11,7 +11,8 @@ import { type Answers, belongsTo, given, peopleIn, timeOf } from '#procedures'
 import { dayOf, everywhere } from '#rules'
 import { isUnused, leasedAt, secretOf } from './numbers.ts'
 import { definedIn, formOf, open, openedBefore } from './open.ts'
-import { letLook, readAt } from './take.ts'
+import { casesOfPerson } from './others.ts'
+import { letLook, readAt, readShown } from './take.ts'
 import { readWhole, type Whole } from './whole.ts'
 
 type Keys = Pick<Services, 'secrets'>
@@ -89,7 +90,12 @@ export async function findBySlip(ctx: Context, services: Keys, number: string, s
   const slip = await ctx.find(sql<{ caseId: string }>`
     select case_id from cases.slip where county = ${number.slice(0, 6)} and number = ${number}
       and secret_hash = any(${secretOf(services, number, secret)}::bytea[]) and (id = case_id or not ${acts})`)
-  return slip?.caseId
+  if (slip !== undefined) return slip.caseId
+  // The parts of one thing in life have numbers of their own, and are read by every slip that leads to the whole.
+  const ofWhole = await ctx.query(sql<{ id: string; number: string; hash: Buffer | null }>`
+    select k.id, s.number, s.secret_hash as hash from cases.case k join cases.slip s on s.case_id = k.about_id
+    where k.county = ${number.slice(0, 6)} and k.number = ${number} and starts_with(k.procedure, 'service.') and not ${acts}`)
+  return ofWhole.find((one) => secretOf(services, one.number, secret).some((hash) => one.hash?.equals(hash)))?.id
 }
 
 async function keepSlip(ctx: Context, services: Keys, node: Node, { id, opening }: Taken, whole: Whole): Promise<void> {
@@ -114,9 +120,7 @@ async function findSame(ctx: Context, services: Keys, id: string, opening: Openi
   const hashes = services.secrets.lookups('identity', person.identityNumber)
   const [, alike] = await Promise.all([
     inTurn(ctx, `same ${defined.code} ${hashes[0]?.toString('hex')}`),
-    ctx.query(sql<{ county: string; id: string }>`
-      select k.county, k.id from cases.alike(${hashes}::bytea[], ${defined.code}, ${id}) as alike(number)
-      join cases.case k on k.county = left(alike.number, 6) and k.number = alike.number order by k.opened_on`),
+    casesOfPerson(ctx, sql`${hashes}::bytea[]`, sql`k.procedure = ${defined.code} and k.id <> ${id} and k.closed_on is null`),
   ])
   const form = defined.forms[defined.opens.form] ?? {}
   const now = given(form, opening.answers)
@@ -124,9 +128,7 @@ async function findSame(ctx: Context, services: Keys, id: string, opening: Openi
   const asked = (answers: Answers) =>
     Object.fromEntries(Object.entries(given(form, answers)).filter(([key]) => form[key]?.type !== 'files' || key in now))
   for (const other of alike) {
-    const whole = await ctx.as({ ...ctx.caller, record: other.id }, (part) =>
-      readWhole(part, services, sql`k.county = ${other.county} and k.id = ${other.id}`),
-    )
+    const whole = await readShown(ctx, services, other)
     const [first] = whole.rows
     if (first === undefined || !isDeepStrictEqual(asked(first.answers), now)) continue
     if (first.nodeId === at?.id) return whole
@@ -137,7 +139,8 @@ async function findSame(ctx: Context, services: Keys, id: string, opening: Openi
   return undefined
 }
 
-async function holdsPhone(ctx: Context, { secrets }: Keys, accountId: string | null, phone: string): Promise<boolean> {
+/** Is this the telephone of that account? */
+export async function holdsPhone(ctx: Context, { secrets }: Keys, accountId: string | null, phone: string): Promise<boolean> {
   if (phone === '') return false
   const found = await ctx.query(sql`
     select from platform.account where id = ${accountId} and phone_hash = any(${secrets.lookups('phone', phone)}::bytea[])`)

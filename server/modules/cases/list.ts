@@ -1,4 +1,5 @@
 /** Cases of an office, and those of a person. Each list walks one index; nothing is counted. */
+import { prefixOf } from '#areas'
 import type { listCases, listMyCases } from '#contract/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency, permissionsOf } from '#contract/roles'
@@ -131,7 +132,7 @@ function matching({ secrets }: Pick<Services, 'secrets'>, typed: string): RawBui
 
 /** SQL: does the case `k` concern this place, or one within it? */
 function isOfArea(code: string): RawBuilder<unknown> {
-  const stem = code.replace(/(0{10}|0{8}|0{6}|000)$/, '')
+  const stem = prefixOf(code)
   return stem === code ? sql`k.area_code = ${code}` : sql`starts_with(k.area_code, ${stem})`
 }
 

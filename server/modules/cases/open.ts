@@ -25,8 +25,10 @@ import { dayOf } from '#rules'
 import { newKey } from './answers.ts'
 import { refuseUnlessLocal } from './community.ts'
 import { consequencesOf } from './consequences.ts'
-import { addEntries, move, refuseAmiss, refuseAwayFromCounter, setConcerned } from './move.ts'
+import { addEntries, move, setConcerned } from './move.ts'
+import { refuseAmiss, refuseAwayFromCounter } from './refuse.ts'
 import { drawNumber, secretOf } from './numbers.ts'
+import { casesOfPerson } from './others.ts'
 import { refuseUnlisted } from './shown.ts'
 import { memberOn } from './sides.ts'
 import { type EntryRow, latest, lifeOf, officesOf, readWhole, type Stored, type Whole } from './whole.ts'
@@ -114,9 +116,8 @@ export async function refuseSecond(
   if (named !== undefined) {
     const [field, { identityNumber }] = named
     await inTurn(ctx, `once ${code} ${secrets.lookup('identity', identityNumber).toString('hex')}`)
-    const { again } = await ctx.get(sql<{ again: boolean }>`
-      select cases.asked_before(${secrets.lookups('identity', identityNumber)}::bytea[], ${code}, ${id}, ${year}::int, ${withdrawn}::text[]) as again`)
-    if (!again) return
+    const thisYear = sql`k.procedure = ${code} and k.id <> ${id} and extract(year from k.opened_on) = ${year}::int and k.state <> all(${withdrawn}::text[])`
+    if ((await casesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
     const zh = '一年只能申请一次，这个身份证号今年已经申请过。'
     throw wrong('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
   }

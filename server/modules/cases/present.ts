@@ -21,17 +21,23 @@ import {
   waitsFor,
 } from '#procedures'
 import { dayOf, maskIdentity, maskPhone } from '#rules'
+import { casesOfPerson } from './others.ts'
 import { memberOn, type Reader } from './sides.ts'
 import { definitionOf, type Whole, whoseIn } from './whole.ts'
+
+/** Who is kept out of a case nobody is shown. */
+export function withoutApart({ defined }: Pick<Whole, 'defined'>, answers: Answers): Answers {
+  const { [defined.apart ?? '']: _apart, ...shown } = answers
+  return shown
+}
 
 /** Numbers of people are shown by their ends until somebody says why they need them. */
 export function masked({ defined }: Pick<Whole, 'defined'>, answers: Answers): Answers {
   const accounts = new Set(
     Object.values(defined.forms).flatMap((form) => Object.entries(form).flatMap(([key, { type }]) => (type === 'account' ? [key] : []))),
   )
-  const { [defined.apart ?? '']: _apart, ...shown } = answers
   return Object.fromEntries(
-    Object.entries(shown).map(([key, value]) => {
+    Object.entries(withoutApart({ defined }, answers)).map(([key, value]) => {
       if (isPerson(value)) return [key, { ...value, identityNumber: maskIdentity(value.identityNumber), phone: maskPhone(value.phone) }]
       return [key, accounts.has(key) && typeof value === 'string' ? `****${value.slice(-4)}` : value]
     }),
@@ -197,7 +203,11 @@ async function partsOf(ctx: Context, { county, id }: Whole): Promise<NonNullable
 /** Other open cases of the same people for the same thing; of an item, also those granted within a year. */
 async function numbersAlike(ctx: Context, { county, id, procedure, defined: { states } }: Whole): Promise<string[]> {
   const granted = kindOf(procedure) === 'service' ? Object.keys(states).filter((state) => states[state]?.end === 'done') : []
-  const found = await ctx.query(sql<{ number: string }>`
-    select number from cases.alike_lately((select array_agg(identity_hash) from cases.concerned where county = ${county} and case_id = ${id}), ${procedure}, ${id}, ${granted}::text[]) as number`)
+  const found = await casesOfPerson(
+    ctx,
+    sql`array(select identity_hash from cases.concerned where county = ${county} and case_id = ${id} and field <> 'proxy')`,
+    sql`c.field <> 'proxy' and k.procedure = ${procedure} and k.id <> ${id}
+      and (k.closed_on is null or (k.state = any(${granted}::text[]) and k.closed_on > platform.today() - 365))`,
+  )
   return found.map(({ number }) => number)
 }

@@ -2,7 +2,7 @@
 import { accountsOf, type Context, type Job, mayDisturb, type Notice, notify, type Services, sql } from '#platform'
 import { calledIn, dueHere, sourceOf, stateOf } from '#procedures'
 import { dayOf, daysFrom } from '#rules'
-import { remindOn } from './move.ts'
+import { remindOn } from './turns.ts'
 import { readWhole } from './whole.ts'
 
 const atOnce = 200

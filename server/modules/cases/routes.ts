@@ -30,10 +30,10 @@ import { findBySlip, numberMeant, readMeant, receive, refuseSame, steppedAt } fr
 import { eraseCase } from './erase.ts'
 import { guide, rowOf } from './guide.ts'
 import { isOwn, listOfOffice, listOwn } from './list.ts'
-import { refuseOwn } from './move.ts'
+import { refuseOwn } from './refuse.ts'
 import { putLease, secretOf } from './numbers.ts'
 import { definedIn, formOf, open, openedBefore } from './open.ts'
-import { present, toldTo } from './present.ts'
+import { present, toldTo, withoutApart } from './present.ts'
 import { asApplicant, asMember, asOffice, asOneself } from './sides.ts'
 import { getShown, listChoices, listShown } from './shown.ts'
 import { readAt, take } from './take.ts'
@@ -174,8 +174,7 @@ export function routes(services: Services): Handled[] {
     handle(contract.revealCase, async (ctx, { node, params }) => {
       const { whole } = await readAt(ctx, services, node, params.caseId)
       ofOffice(ctx, contract.revealCase, whole)
-      const { [whole.defined.apart ?? '']: _apart, ...answers } = latest(whole.defined, whole.rows)
-      return { answers }
+      return { answers: withoutApart(whole, latest(whole.defined, whole.rows)) }
     }),
     handle(contract.eraseCase, async (ctx, { node, params }) => {
       const { whole, reader } = await readAt(ctx, services, node, params.caseId, true)

@@ -7,7 +7,8 @@ import { type Context, DomainError, hashOf, idOf, type Node, type Services, sql 
 import { type Answers, given, list, peopleIn, refusalOf } from '#procedures'
 import { dayOf } from '#rules'
 import { refuseFull } from './chosen.ts'
-import { move, refuse, refuseAmiss, refuseAwayFromCounter } from './move.ts'
+import { move } from './move.ts'
+import { refuse, refuseAmiss, refuseAwayFromCounter } from './refuse.ts'
 import { refuseSecond, refuseStrangers } from './open.ts'
 import { refuseUnlisted } from './shown.ts'
 import { asOffice, keptApart, mayRead, namesAnybody, type Reader } from './sides.ts'
@@ -37,7 +38,7 @@ export async function readAt(
   return { whole: asReadBy(whole, reader, ctx.account.name), reader }
 }
 
-/** A case that one of this module's operations has just shown to the caller, by whichever of its three ways. */
+/** A case whatever the caller's walls: one that was just shown to them, or one that only the platform looks into. */
 export const readShown = (ctx: Context, services: Keys, { county, id }: Pick<Whole, 'county' | 'id'>): Promise<Whole> =>
   ctx.as({ ...ctx.caller, record: id }, (part) => readWhole(part, services, sql`k.county = ${county} and k.id = ${id}`))
 

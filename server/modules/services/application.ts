@@ -4,6 +4,7 @@ import { wrong } from '#platform'
 import { ageOn, type Answers, dueAfter, isPerson, peopleIn, timeOf } from '#procedures'
 import { findItem, findLife, versionsOf } from '#procedures/definitions'
 import { dayOf } from '#rules'
+import { refuseByEarlier } from './earlier.ts'
 import { actByMandate } from './mandates.ts'
 
 /** Source: 民法典 17. */
@@ -83,7 +84,10 @@ export const ofApplications: Partial<Consequences> = {
     const stays = Object.entries(life.answers).filter(([key]) => key === 'life' || key === 'unproven')
     return Promise.resolve({ ...supplyBy(said, areaCode, on), ...Object.fromEntries(stays) })
   },
-  moved: actByMandate,
+  async moved(...step) {
+    await refuseByEarlier(...step)
+    await actByMandate(...step)
+  },
 }
 
 export const ofMandates: Partial<Consequences> = {

@@ -2,6 +2,7 @@
 import { consequences } from '#cases'
 import type { Module } from '#platform'
 import { ofApplications, ofMandates } from './application.ts'
+import { ofComplaints } from './complaints.ts'
 import { advanceLives, tellLives } from './lives.ts'
 import { routes } from './routes.ts'
 import { keepHeld } from './versions.ts'
@@ -18,5 +19,6 @@ export const services: Module = {
   provides() {
     for (const kind of ['service', 'life']) consequences.set(kind, ofApplications)
     consequences.set('mandate', ofMandates)
+    consequences.set('service-complaint', ofComplaints)
   },
 }

@@ -129,6 +129,11 @@ describe('an item that takes its time', () => {
     await at.colleague.take(id, 'check', { fits: false })
     await at.chief.take(id, 'revoke', { reason: '没有健康证' })
     expect(await lastPaper(at.chief, id)).toContain('行政复议')
+    const again = await apply('service.food-stall-filing', answers)
+    expect(await at.window.refused(again.id, 'accept')).toContain('承诺不实')
+    await at.window.take(again.id, 'acceptAsUsual', { reason: '今年有过承诺不实' })
+    expect(await own(again.id)).toMatchObject({ state: 'ACCEPTED' })
+    await at.window.take(again.id, 'stop', { reason: '不再经营' })
   })
 
   test('a clerk stands aside in a case of their family, and a colleague has it', async () => {
@@ -189,6 +194,33 @@ test('a department’s own system, down when the case came, finds it afterwards,
   expect(await own(caseId)).toMatchObject({ end: 'done', entries: { length: 4 } })
 })
 
+test('a complaint goes to the bureau, which may then read the case; its office learns nothing, and the prefecture reviews', async () => {
+  const [bureau, above] = [await deskAt(place, '县政务', county, 'ANY'), await deskAt(place, '州政务', '532500000000', 'ANY')]
+  const hidden = async ({ person: who, organisationId }: Desk, caseId: string) =>
+    (await who.refusal(cases.getCase, { params: { organisationId, caseId } })).code
+  const running = await apply(allowance, forAllowance())
+  const others = await read(at.station, await at.station.open(allowance, forAllowance(), village))
+  const about = (number: string) => ({ ground: 'PAPERS', what: '要我再开一张证明', number })
+  for (const number of [others.number, '53253026030000000', '尾号1234']) {
+    const body = opening('service-complaint', about(number))
+    const { fields } = await resident.refusal(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+    expect(fields[0]).toMatchObject({ path: 'body.answers.number', message: expect.stringContaining('没有这个编号') })
+  }
+  expect(await hidden(bureau, running.id)).toBe('NOT_FOUND')
+  const { id: caseId } = await apply('service-complaint', about(running.number))
+  expect(await bureau.waiting()).toEqual(['办事投诉：待核实答复'])
+  expect((await read(bureau, running.id)).steps).toEqual([])
+  expect([await hidden(at.window, caseId), await hidden(above, running.id)]).toEqual(['NOT_FOUND', 'NOT_FOUND'])
+  await at.window.take(running.id, 'stop', { reason: '不办了' })
+  await bureau.take(caseId, 'answer', { answer: '已要求窗口改正' })
+  const body = { step: 'object', answers: { objection: '窗口把件终止了' }, seen: 2 }
+  await resident.call(cases.moveMyCase, { params: { caseId, entryId: randomUUID() }, body })
+  expect(await read(above, running.id)).toMatchObject({ state: 'STOPPED' })
+  await above.take(caseId, 'review', { answer: '重新受理' })
+  expect(await own(caseId)).toMatchObject({ end: 'done' })
+  await at.window.take(others.id, 'stop', { reason: '不办了' })
+})
+
 describe('what an attack found', () => {
   const byKey = (caseId: string, key: string, step: string, answers: Record<string, unknown>, seen: number) => ({
     params: { caseId, entryId: randomUUID() },
@@ -239,6 +271,25 @@ describe('what an attack found', () => {
     expect((await read(at.window, second.id)).alike).toEqual([(await read(at.window, first)).number])
   })
 
+  test('the same application on three channels is granted once, also by two heads at one moment, unless one says why it is another', async () => {
+    const applicant = person('李老根')
+    const ids = [
+      (await apply(allowance, forAllowance({ applicant }))).id,
+      await at.station.open(allowance, forAllowance({ applicant, delivery: 'STATION' }), village),
+      await at.colleague.open(allowance, forAllowance({ applicant, account: '6230000000009999' }), village),
+    ]
+    for (const id of ids) {
+      await at.window.take(id, 'accept')
+      await at.civil.take(id, 'examine', { fits: true })
+    }
+    const tried = await Promise.allSettled(ids.map((id) => at.civilHead.take(id, 'grant', { amount: 5000 })))
+    const [second = '', ...left] = ids.filter((_, n) => tried[n]?.status === 'rejected')
+    expect(left).toHaveLength(1)
+    expect(await at.civilHead.refused(second, 'grant', { amount: 5000 })).toContain('已经批准过')
+    await at.civilHead.take(second, 'distinguish', { reason: '满90岁，提高标准' })
+    await at.civilHead.take(second, 'grant', { amount: 10_000 })
+  })
+
   test('a death certificate names who died, in whatever order the answers came', async () => {
     const answers = { deceased: person('李老爹'), applicant: person('李大'), diedOn: today(), delivery: 'ELECTRONIC' }
     const id = await at.station.open('service.death-certificate', answers, village)
@@ -282,6 +333,19 @@ describe('one thing in life', () => {
     expect(last).toMatchObject({ end: 'done', parts: { length: 4 } })
     const followed = await place.stranger.call(cases.followCase, { params: { number: last.parts?.[0]?.number ?? '' }, secret })
     expect(followed.end).toBe('done')
+  })
+
+  test('a second counter’s receipt for the same birth reads its parts too', async () => {
+    const answers = { ...birth(), parts: ['birth-certificate'] }
+    const id = await at.station.open('life.birth', answers, village)
+    const body = { ...opening('life.birth', answers), deviceAt: new Date().toISOString() }
+    await at.window.person.call(cases.openCase, { params: { organisationId: at.window.organisationId, caseId: randomUUID() }, body })
+    await at.window.take(id, 'accept')
+    await place.catchUp()
+    await doAdded(place.house, 'services.advanceLives')
+    const params = { number: (await read(at.window, id)).parts?.[0]?.number ?? '' }
+    expect((await place.stranger.call(cases.followCase, { params, secret })).state).toBe('ACCEPTED')
+    expect((await place.stranger.refusal(cases.followCase, { params, secret: 'K7P29QXM4V' })).code).toBe('NOT_FOUND')
   })
 
   test('whoever stood aside in it does so in its parts', async () => {

@@ -67,7 +67,7 @@ function Applying({ guide, about, from }: { guide: Guide; about: ReturnsOf<typeo
   // A township reports for itself, and those above it say where it has happened.
   const hasPlace = guide.of === 'place' && (isApplied || post?.organisationKind !== 'SERVICE_CENTRE')
   const name = draftName([guide.code, of, about?.id].filter(Boolean).join('.'))
-  const { area, situations } = answeredIn(new URLSearchParams(search), guide.forms[guide.opens]?.['situations']?.options)
+  const { area, situations, number } = answeredIn(new URLSearchParams(search), guide.forms[guide.opens]?.['situations']?.options)
   const [draft, setDraft] = useState<Draft>(() => {
     const cameBack = told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.operation === openMyCase.id)?.act.body as
       | BodyIn<typeof openMyCase>
@@ -84,7 +84,7 @@ function Applying({ guide, about, from }: { guide: Guide; about: ReturnsOf<typeo
     return {
       caseId,
       place: area === undefined ? place : { code: area, name: '' },
-      answers: { ...answers, ...(situations && { situations }) },
+      answers: { ...answers, ...(situations && { situations }), ...(number && { number }) },
     }
   })
   const known = from?.known ?? knownFrom(about, guide.code)

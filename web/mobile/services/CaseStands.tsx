@@ -1,7 +1,7 @@
 /** Where a case stands, in plain words: the same for its owner and for whoever follows it by number. */
 import { numberInParts } from '#contract/cases'
 import { lazy, type ReactNode, Suspense } from 'react'
-import { Link } from 'wouter'
+import { Link, useSearch } from 'wouter'
 import { Attachments } from '../../shared/cases/Attachments.tsx'
 import { agreedInWords, answersInWords, type CaseShown, formOf, type Guide, whenTaken } from '../../shared/cases/said.ts'
 import type { Problem } from '../../shared/client.ts'
@@ -59,6 +59,8 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
     })
   // What an office reports for its place nobody has applied for.
   const isApplied = organisationId === null && guide?.own !== null
+  const isOwn = !new URLSearchParams(useSearch()).has('of')
+  const mayComplain = isOwn && isApplied && number !== '' && guide?.of === 'place' && !guide.voluntary && guide.code !== 'service-complaint'
   // Where minutes count, what it is about is read at a glance.
   const facts = guide !== undefined && (agreed || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, say) : []
   return (
@@ -138,6 +140,13 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
       </section>
       {number !== '' && <p className="note">{t('mobile.services.number', { number: numberInParts(number) })}</p>}
       {children}
+      {mayComplain && (
+        <p className="note">
+          <Link href={`/services/service-complaint/apply?area=${whole.county}000000&number=${number}`}>
+            {t('mobile.services.complain')}
+          </Link>
+        </p>
+      )}
     </>
   )
 }
