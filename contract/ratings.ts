@@ -121,7 +121,7 @@ const RatingFigures = z.object({
   closed: z.int(),
   /** Bad reviews against which an appeal was upheld. */
   excluded: z.int(),
-  /** Null where so few have rated that they could be told, also by difference. Without those that are excluded. */
+  /** Null until the month is published, and where so few have rated that they could be told, also by difference. Without those that are excluded. */
   given: z
     .object({
       rated: z.int(),
@@ -140,7 +140,7 @@ export const countRatings = operation({
   access: atOffice,
   params: idParams('organisationId'),
   query: PlaceAndMonth,
-  /** `below` in the order of their codes, never of their numbers. */
-  returns: z.object({ month: Month, trail: Trail, all: RatingFigures, below: z.array(RatingFigures) }),
+  /** Without a month, the last that is published: none is while its cases can still be rated. `below` in the order of their codes, never of their numbers. */
+  returns: z.object({ month: Month, publishedOn: Day, trail: Trail, all: RatingFigures, below: z.array(RatingFigures) }),
   fails: ['NOT_FOUND'],
 })

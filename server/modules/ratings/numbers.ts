@@ -2,8 +2,9 @@
 import type { ReturnsOf } from '#contract/operation'
 import { type countRatings, isBad, ratingLevels, ratingReasons } from '#contract/ratings'
 import { type Context, type Counted, hiddenAmong, mayShow, type Node, sql } from '#platform'
+import { addDays, addMonths, dayOf } from '#rules'
 import { type Asked, endedAt, numbersOf, type Place, placeAsked, placesBelow } from './places.ts'
-import { isRated } from './served.ts'
+import { isRated, lastDayOf } from './served.ts'
 
 type Numbers = ReturnsOf<typeof countRatings>
 type Given = NonNullable<Numbers['all']['given']>
@@ -35,12 +36,25 @@ function givenIn(numbers: Readonly<Record<string, number>>): Given {
   }
 }
 
+/** Numbers that can still move would tell each new rating by the difference. A whole day lies between, in which the counters catch up. */
+const publishedOn = (month: string): string => addDays(lastDayOf(month), 2)
+
+function lastPublished(today: string): string {
+  let month = today.slice(0, 7)
+  while (publishedOn(month) > today) month = addMonths(`${month}-01`, -1).slice(0, 7)
+  return month
+}
+
 export async function count(ctx: Context, node: Node, asked: Asked): Promise<Numbers> {
-  const { place, line, trail, month } = await placeAsked(ctx, node, asked)
+  const today = dayOf(ctx.now)
+  const { place, line, trail, month } = await placeAsked(ctx, node, { ...asked, month: asked.month ?? lastPublished(today) })
+  const isPublished = publishedOn(month) <= today
   const around = await placesBelow(ctx, line)
   const numbers = await numbersOf(ctx, [...line, ...around], month)
   const closed = (each: Place) => numbers(each)['ratings.closed'] ?? 0
-  const rated = (each: Place) => givenIn(numbers(each)).rated
+  const excluded = (each: Place) => numbers(each)['ratings.excluded'] ?? 0
+  // With those that are excluded: an appeal that is upheld later uncovers no place that was hidden.
+  const rated = (each: Place) => givenIn(numbers(each)).rated + excluded(each)
   const below = ({ id }: Place) => around.filter((each) => each.parentId === id && closed(each) > 0)
   // From the province down, so that it is the same for every reader.
   const hidden = new Set([line[0] ?? place].flatMap((top) => (mayShow(rated(top)) ? [] : [top.id])))
@@ -52,8 +66,8 @@ export async function count(ctx: Context, node: Node, asked: Asked): Promise<Num
     id: each.id,
     name: each.name,
     closed: closed(each),
-    excluded: numbers(each)['ratings.excluded'] ?? 0,
-    given: hidden.has(each.id) || !mayShow(rated(each)) ? null : givenIn(numbers(each)),
+    excluded: excluded(each),
+    given: !isPublished || hidden.has(each.id) || !mayShow(rated(each) - excluded(each)) ? null : givenIn(numbers(each)),
   })
-  return { month, trail, all: figures(place), below: below(place).map(figures) }
+  return { month, publishedOn: publishedOn(month), trail, all: figures(place), below: below(place).map(figures) }
 }

@@ -72,9 +72,17 @@ async function orderAt({ person, organisationId }: Desk) {
   return person.call(getCase, { params: { organisationId, caseId: row?.id ?? '' } })
 }
 
-async function numbers({ person, organisationId }: Desk, at?: string) {
+/** This month, as it reads on the day on which it is published. */
+async function numbers({ person, organisationId }: Desk) {
   await place.catchUp()
-  return person.call(countRatings, { params: { organisationId }, query: { at } })
+  const asked = { params: { organisationId }, query: { month: today.slice(0, 7) } }
+  const [now, early] = [new Date(), await person.call(countRatings, asked)]
+  expect(
+    [early.all, ...early.below].flatMap(({ given }) => given ?? []),
+    'nothing is shown while one more can come',
+  ).toEqual([])
+  setClock(`${early.publishedOn}T00:00:00+08:00`)
+  return person.call(countRatings, asked).finally(() => setClock(now))
 }
 
 describe('a rating', () => {

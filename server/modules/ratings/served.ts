@@ -3,7 +3,7 @@ import { findPlaces } from '#agencies'
 import { readWhole, type Whole } from '#cases'
 import { type Context, isOneOf, type Node, type RawBuilder, type Services, sql } from '#platform'
 import { isPerson, peopleIn, type Person, timeOf } from '#procedures'
-import { addDays } from '#rules'
+import { addDays, addMonths, everywhere } from '#rules'
 
 export type Keys = Pick<Services, 'secrets'>
 
@@ -22,6 +22,10 @@ export const seeing = <T>(ctx: Context, record: string, work: (part: Context) =>
 
 export const readCase = (ctx: Context, keys: Keys, id: string): Promise<Whole> =>
   seeing(ctx, id, (part) => readWhole(part, keys, sql`k.id = ${id}`))
+
+/** The last day on which any case that ended in this month may be rated, whatever its county has laid down. @param month YYYY-MM */
+export const lastDayOf = (month: string): string =>
+  addDays(addMonths(`${month}-01`, 1), timeOf('RATE-TIMES.rate', { ...everywhere, on: `${month}-01` }).n - 1)
 
 export interface Served {
   whole: Whole
@@ -46,9 +50,10 @@ export async function findServed(ctx: Context, keys: Keys, whole: Whole): Promis
   const officeIds = [...new Set([receivedBy, ...acts.flatMap(({ nodeId }) => nodeId ?? [])])]
   const places = await findPlaces(ctx, officeIds)
   const { applicant } = life.answers
+  const [own, latest] = [addDays(closedOn, timeOf('RATE-TIMES.rate', { on: closedOn, at: county }).n), lastDayOf(closedOn.slice(0, 7))]
   return {
     whole,
-    lastDay: addDays(closedOn, timeOf('RATE-TIMES.rate', { on: closedOn, at: county }).n),
+    lastDay: own < latest ? own : latest,
     applicant: isPerson(applicant) ? applicant : peopleIn(life.answers)[0]?.[1],
     offices: officeIds.flatMap((officeId) => places.find((place) => place.id === officeId) ?? []),
     handlers: [...new Set(acts.flatMap(({ accountId }) => accountId ?? []))],

@@ -3,7 +3,7 @@ import { Link } from 'wouter'
 import type { Column } from '../list/Rows.tsx'
 
 export interface ViewProps {
-  input: { params: { organisationId: string }; query: { month: string; at: string | undefined } }
+  input: { params: { organisationId: string }; query: { month: string | undefined; at: string | undefined } }
   /** The same view of another place. */
   hrefOf: (placeId: string) => string
 }

@@ -1,7 +1,9 @@
 /** 评价和节省: one month of a place and of those below it, in the order of their codes. Place and month stand in the address. */
 import { Input } from 'antd'
 import { Link } from 'wouter'
+import { countRatings } from '#contract/ratings'
 import { useT } from '../../shared/i18n.ts'
+import { useOperation } from '../../shared/query.ts'
 import '../../shared/ratings/words.ts'
 import { useSession } from '../../shared/session.tsx'
 import { useToday } from '../field/today.ts'
@@ -17,8 +19,13 @@ export function RatingsPage() {
   const today = useToday()
   const organisationId = useSession().post?.organisationId ?? ''
   const view = address.get('view') === 'savings' ? 'savings' : 'ratings'
-  const [month, at] = [address.get('month') ?? today.slice(0, 7), address.get('at')]
-  const hrefOf = (place = at, of: string = view) => `/ratings?view=${of}&month=${month}${place === undefined ? '' : `&at=${place}`}`
+  const [chosen, at] = [address.get('month'), address.get('at')]
+  const input = { params: { organisationId }, query: { month: chosen, at } }
+  // Ratings open on the last month that is published, savings on this one.
+  const published = useOperation(countRatings, input, { enabled: view === 'ratings' }).data?.month
+  const month = chosen ?? (view === 'ratings' ? (published ?? '') : today.slice(0, 7))
+  const hrefOf = (place = at, of: string = view) =>
+    `/ratings?view=${of}${chosen === undefined ? '' : `&month=${chosen}`}${place === undefined ? '' : `&at=${place}`}`
   const View = views[view]
   return (
     <div className="beside">
@@ -38,7 +45,7 @@ export function RatingsPage() {
             </span>
           </label>
         </div>
-        <View input={{ params: { organisationId }, query: { month, at } }} hrefOf={hrefOf} />
+        <View input={input} hrefOf={hrefOf} />
       </div>
     </div>
   )

@@ -1,8 +1,10 @@
 /** Satisfaction never stands alone: beside it how many rated, of how many, and what was left out. */
 import type { ReturnsOf } from '#contract/operation'
 import { countRatings, ratingLevels, ratingReasons } from '#contract/ratings'
-import { useT } from '../../shared/i18n.ts'
+import { showDay } from '../../shared/dates.ts'
+import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
+import { useToday } from '../field/today.ts'
 import { Answer } from '../frame/Answer.tsx'
 import { type Column, Rows } from '../list/Rows.tsx'
 import { placeColumn, Trail, type ViewProps } from './Places.tsx'
@@ -16,7 +18,11 @@ const response = ({ given, excluded, closed }: Figures) => (given === null ? 'â€
 
 export function Satisfaction({ input, hrefOf }: ViewProps) {
   const t = useT()
+  const language = useLanguage()
+  const today = useToday()
   const asked = useOperation(countRatings, input)
+  const { publishedOn = today } = asked.data ?? {}
+  const whyNot = publishedOn > today ? t('ratings.notYet', { day: showDay(publishedOn, language) }) : t('ratings.few')
   const columns: Column<Figures>[] = [
     placeColumn(t('ratings.place'), hrefOf),
     { key: 'closed', title: t('ratings.closed'), number: true, cell: ({ closed }) => closed },
@@ -34,7 +40,7 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
             <li className="card">
               {t('ratings.satisfaction')}
               <b>{satisfaction(all)}</b>
-              <p>{all.given === null ? t('ratings.few') : t('ratings.satisfiedOf', { n: all.given.satisfied, of: all.given.rated })}</p>
+              <p>{all.given === null ? whyNot : t('ratings.satisfiedOf', { n: all.given.satisfied, of: all.given.rated })}</p>
               <small>{t('ratings.satisfactionMeans')}</small>
             </li>
             <li className="card">
