@@ -213,6 +213,16 @@ export const reading = {
   expect: { ...party, MEMBER: ['own'], CASE_OFFICER: below, AGENCY_HEAD: below },
 } as const
 
+export const listOpenable = operation({
+  id: 'cases.listOpenable',
+  method: 'GET',
+  path: '/organisations/:organisationId/procedures',
+  summary: { zh: '本单位自己可以发起哪些事', en: 'What an organisation or an office can begin itself' },
+  access: acting,
+  params: idParams('organisationId'),
+  returns: z.object({ codes: z.array(z.string()) }),
+})
+
 export const listCases = operation({
   id: 'cases.listCases',
   method: 'GET',

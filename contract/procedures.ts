@@ -70,8 +70,6 @@ const ProcedureRow = z.object({
   agencies: z.boolean(),
   /** What somebody must be allowed to do at the organisation to begin one; null: only people themselves do. */
   begins: z.string().nullable(),
-  /** Where only certain agencies begin one: those that answer for one of these matters at that level. */
-  beginsAt: z.array(z.object({ matter: z.string(), level: z.string() })).optional(),
   /** May people begin one for themselves? `asked`: the question that names somebody, which they are not asked then: it is they. */
   own: z.object({ asked: z.string().nullable() }).nullable(),
 })

@@ -34,6 +34,10 @@ export const getStation = operation({
   access: { public: true },
   params: idParams('stationId'),
   returns: Agency.pick({ id: true, name: true, address: true, phone: true, hours: true, areaCode: true }).extend({
+    /** The days of the week on which it is open; empty: official working days. */
+    days: z.array(Sentence),
+    /** A closing that has not passed, with its last day. */
+    closed: z.object({ from: Day, until: Day }).nullable(),
     way: z.string(),
     /** Null where the station has not said. */
     wheelchair: Sentence.nullable(),

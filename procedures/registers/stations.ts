@@ -34,6 +34,38 @@ export const stations = register({
       optional: true,
       listed: true,
     },
+    days: {
+      words: { zh: '哪些天开门？不选就是法定工作日', en: 'On which days is it open? None chosen: on official working days' },
+      short: { zh: '开门的日子', en: 'Open on' },
+      type: 'some of',
+      optional: true,
+      options: {
+        1: { zh: '周一', en: 'Monday' },
+        2: { zh: '周二', en: 'Tuesday' },
+        3: { zh: '周三', en: 'Wednesday' },
+        4: { zh: '周四', en: 'Thursday' },
+        5: { zh: '周五', en: 'Friday' },
+        6: { zh: '周六', en: 'Saturday' },
+        7: { zh: '周日', en: 'Sunday' },
+        HOLIDAYS: { zh: '节假日也开', en: 'Also on holidays' },
+      },
+    },
+    closedFrom: {
+      words: { zh: '要临时关门的，从哪天起？', en: 'If it closes for a while: from which day?' },
+      short: { zh: '临时关门', en: 'Closed from' },
+      type: 'day',
+      optional: true,
+    },
+    closedUntil: {
+      words: { zh: '关到哪天？只关一天的不用填', en: 'Until which day? Leave empty for one day' },
+      short: { zh: '关到', en: 'Closed until' },
+      type: 'day',
+      optional: true,
+      must: {
+        hold: 'answers.closedFrom <= answers.closedUntil',
+        says: { zh: '请先填从哪天起，这一天不能比它早', en: 'Give the first day too; this one is not before it' },
+      },
+    },
     way: {
       words: { zh: '怎么走？写认得出的标志、坐哪趟车', en: 'How does one get there? Landmarks, buses' },
       short: { zh: '怎么走', en: 'The way' },

@@ -2,6 +2,8 @@
 import { procedure } from '../procedure.ts'
 
 const photos = { words: { zh: '照片', en: 'Photos' }, type: 'files', optional: true } as const
+const record = { paper: { zh: '站点检查记录', en: 'Record of the inspection' }, record: true } as const
+const upwards = { by: 'inspector', to: 'REPORTED', form: 'left' } as const
 
 export const inspection = procedure({
   code: 'inspection',
@@ -14,7 +16,12 @@ export const inspection = procedure({
   },
   basis: 'STATION-INSPECTION',
   agencies: true,
-  sides: { inspector: { may: 'take:case' }, station: { may: 'take:case', whose: 'station' }, machine: 'machine' },
+  sides: {
+    inspector: { may: 'take:case' },
+    station: { may: 'take:case', whose: 'station' },
+    superior: { may: 'take:case', above: true },
+    machine: 'machine',
+  },
   forms: {
     seen: {
       station: {
@@ -55,19 +62,23 @@ export const inspection = procedure({
       after: photos,
     },
     left: { left: { words: { zh: '还差什么？', en: 'What is left?' }, short: { zh: '还差', en: 'Left to do' }, type: 'text' } },
+    measure: {
+      measure: {
+        words: { zh: '怎么处理？如给人、给设备、换地方', en: 'What is done about it? Such as staff, equipment, other rooms' },
+        short: { zh: '上级的处理', en: 'What the superior decided' },
+        type: 'text',
+      },
+    },
   },
   opens: { by: 'inspector', form: 'seen', state: 'SEEN' },
   states: {
     SEEN: { words: { zh: '已检查', en: 'Inspected' }, otherwise: 'tell' },
     TO_FIX: { words: { zh: '待整改', en: 'To be put right' }, within: 'STATION-INSPECTION.correct' },
     TO_VERIFY: { words: { zh: '待确认', en: 'To be confirmed' }, within: 'STATION-INSPECTION.verify' },
+    REPORTED: { words: { zh: '没有改好，待上级处理', en: 'Not put right: with the superior' }, within: 'STATION-INSPECTION.correct' },
     IN_ORDER: { words: { zh: '没有问题', en: 'In order' }, end: 'done' },
-    FIXED: {
-      words: { zh: '已改好', en: 'Put right' },
-      paper: { zh: '站点检查记录', en: 'Record of the inspection' },
-      record: true,
-      end: 'done',
-    },
+    FIXED: { words: { zh: '已改好', en: 'Put right' }, ...record, end: 'done' },
+    NOT_FIXED: { words: { zh: '没有改好，上级已处理', en: 'Not put right; settled by the superior' }, ...record, end: 'refused' },
   },
   steps: {
     tell: {
@@ -85,6 +96,23 @@ export const inspection = procedure({
       to: 'TO_FIX',
       form: 'left',
       most: 3,
+    },
+    report: { words: { zh: '改不好，报上级', en: 'It will not be: tell the superior' }, from: 'TO_VERIFY', ...upwards },
+    reportSilence: {
+      words: { zh: '逾期没改，报上级', en: 'Nothing was done in time: tell the superior' },
+      from: 'TO_FIX',
+      ...upwards,
+      anytime: true,
+      notBefore: { after: 'tell', time: 'STATION-INSPECTION.correct' },
+    },
+    settle: { words: { zh: '处理并结束', en: 'Settle it' }, from: 'REPORTED', by: 'superior', to: 'NOT_FIXED', form: 'measure' },
+    insist: {
+      words: { zh: '再限期整改', en: 'Give one more term' },
+      from: 'REPORTED',
+      by: 'superior',
+      to: 'TO_FIX',
+      form: 'measure',
+      most: 1,
     },
   },
   whole: [],

@@ -26,9 +26,12 @@ export const leadsPlace = sql`o.dissolved_on is null and o.area_code not like '%
   and (o.sector in ('RURAL', 'COMMUNITY') or (o.sector = 'GOV' and o.kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')))
   and not exists (select from organisations.organisation p where p.id = o.parent_id and p.area_code = o.area_code)`
 
+export const isLocal = async (ctx: Context, { id }: Node): Promise<boolean> =>
+  (await ctx.find(sql`select from organisations.organisation o where o.id = ${id} and ${leadsPlace}`)) !== undefined
+
 /** @throws DomainError INVALID */
-export async function refuseUnlessLocal(ctx: Context, { id }: Node): Promise<void> {
-  if ((await ctx.find(sql`select from organisations.organisation o where o.id = ${id} and ${leadsPlace}`)) !== undefined) return
+export async function refuseUnlessLocal(ctx: Context, node: Node): Promise<void> {
+  if (await isLocal(ctx, node)) return
   const en = 'The party organisation of a community, village or township begins this; please ask them.'
   throw wrong('INVALID', 'body.procedure', '这件事由社区（村）或乡镇党组织发起，请找他们。', en)
 }

@@ -17,6 +17,8 @@ interface Opened {
 }
 
 export interface Consequences {
+  /** False where `opens` would refuse this place whatever it answers. */
+  isOffered?(ctx: Context, at: Node): Promise<boolean>
   /** Before a case is opened: the answers that are `brought` to its first form. */
   opens?(ctx: Context, services: Keys & Pick<Services, 'demo'>, at: Opened, said: Answers): Promise<Answers>
   /** Before a step: the answers that are `brought` to its form. @param said what was answered to the others */

@@ -47,7 +47,6 @@ export function rowOf(defined: Procedure<Carried>): Omit<ReturnsOf<typeof listPr
   const { code, version, words, about, sides, opens, group, local, voluntary, area = 'services', agencies = false } = defined
   const by = list(opens.by).map((name) => sides[name])
   const [office] = by.filter(isOffice)
-  const offices = by.filter(isOffice).flatMap((side) => ('matter' in side ? [{ matter: side.matter, level: side.level }] : []))
   const self = by.find((side) => side !== undefined && !isOffice(side))
   return {
     code,
@@ -61,7 +60,6 @@ export function rowOf(defined: Procedure<Carried>): Omit<ReturnsOf<typeof listPr
     of: belongsTo(defined),
     agencies: agencies || belongsTo(defined) === 'place',
     begins: office === undefined ? null : permissionOf(office),
-    ...(offices.length > 0 && { beginsAt: offices }),
     own: self === undefined ? null : { asked: typeof self === 'object' && 'named' in self ? self.named : null },
   }
 }

@@ -23,6 +23,8 @@ function levelsOf(asker: Asker): Partial<Record<string, RawBuilder<unknown>>> {
     COUNTY: sql`${governs} and o.county not like '%00'`,
     TOWNSHIP: sql`${leads} and o.area_code like '%000' and o.area_code not like '%000000'`,
     VILLAGE: sql`${leads} and o.area_code not like '%000'`,
+    /** No answer: it asks whether anybody is below at all. */
+    ANY: sql`true`,
     BRANCH: sql`o.kind in ('BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG')`,
   }
 }
@@ -84,6 +86,7 @@ async function counted(ctx: Context, asker: Asker, said: Answers): Promise<Answe
 }
 
 export const ofRequests: Partial<Consequences> = {
+  isOffered: async (ctx, asker) => (await ctx.find(sql`${addressees(asker, { level: 'ANY' })} limit 1`)) !== undefined,
   async opens(ctx, _services, { organisation, on }, said) {
     const { firstOn, every, until } = said
     if (organisation === null || typeof firstOn !== 'string') return {}

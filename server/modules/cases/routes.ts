@@ -21,10 +21,10 @@ import {
   wrong,
 } from '#platform'
 import { areaOf, findPlaces } from '#agencies'
-import { holds, isAgency } from '#contract/roles'
+import { isAgency } from '#contract/roles'
 import { findSelf } from '#members'
 import { ownPerson, personAtCounter, sayIdentity } from '#persons'
-import { type Answers, filesIn, given, isOffice, isOfOrganisation, list, peopleIn, permissionOf } from '#procedures'
+import { type Answers, filesIn, given, isOffice, isOfOrganisation, list, peopleIn } from '#procedures'
 import { findProcedure, procedures } from '#procedures/definitions'
 import { findBySlip, numberMeant, readMeant, receive, refuseSame, steppedAt } from './counter.ts'
 import { eraseCase } from './erase.ts'
@@ -34,10 +34,11 @@ import { refuseOwn } from './refuse.ts'
 import { putLease, secretOf } from './numbers.ts'
 import { definedIn, formOf, open, openedBefore } from './open.ts'
 import { present, toldTo, withoutApart } from './present.ts'
+import { listOpenable, openingSide } from './openable.ts'
 import { asApplicant, asMember, asOffice, asOneself } from './sides.ts'
 import { getShown, listChoices, listShown } from './shown.ts'
 import { readAt, take } from './take.ts'
-import { latest, officesOf, readWhole, type Whole } from './whole.ts'
+import { latest, readWhole, type Whole } from './whole.ts'
 
 type Case = ReturnsOf<typeof contract.getMyCase>
 type Opening = BodyOf<typeof contract.openMyCase>
@@ -67,16 +68,9 @@ export function routes(services: Services): Handled[] {
   /** An organisation writes down something of its own, an agency also something that concerns its place. */
   async function openAt(ctx: Context, node: Node, id: string, sent: BodyOf<typeof contract.openCase>): Promise<Case> {
     const { defined } = formOf(sent)
-    const { opens, sides, agencies } = defined
     const organisation = isOfOrganisation(defined) ? node : null
-    if (isAgency(node) ? organisation !== null && agencies !== true : organisation === null) throw new DomainError('NOT_ALLOWED')
-    const areaCode = organisation === null ? (sent.areaCode ?? (await areaOf(ctx, node.id))) : undefined
-    const answering = areaCode === undefined ? undefined : await officesOf(ctx, defined, { areaCode, organisationId: null }, {})
-    const side = list(opens.by).find((name) => {
-      const office = sides[name]
-      const stands = answering === undefined || answering.get(name)?.id === node.id
-      return isOffice(office) && stands && holds(ctx.post.role, permissionOf(office), ctx.post.node.id === node.id)
-    })
+    const areaCode = organisation === null && isAgency(node) ? (sent.areaCode ?? (await areaOf(ctx, node.id))) : undefined
+    const side = await openingSide(ctx, node, defined, areaCode)
     if (side === undefined) throw new DomainError('NOT_ALLOWED')
     const opening = areaCode === undefined ? sent : { ...sent, areaCode }
     const about = { id, side, applicantId: null, opening }
@@ -97,6 +91,7 @@ export function routes(services: Services): Handled[] {
 
   return [
     handle(listProcedures, () => Promise.resolve({ items: offered })),
+    handle(contract.listOpenable, async (ctx, { node }) => ({ codes: await listOpenable(ctx, node) })),
     handle(getProcedure, (_ctx, { params, query }) => Promise.resolve(guide(params.code, query.version))),
     handle(shown.listShown, (ctx, { query }) => listShown(ctx, services, query)),
     handle(shown.getShown, (ctx, { params }) => getShown(ctx, services, params.caseId)),

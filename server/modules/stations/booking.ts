@@ -2,17 +2,22 @@
 import type { Consequences } from '#cases'
 import { type Context, inTurn, sql, wrong } from '#platform'
 import type { Chosen } from '#procedures'
+import { dayInWords } from '#rules'
 import { getStation } from './station.ts'
 
 const mostAtOnce = 4
 
-/** One account does not take the places of a village. @throws DomainError INVALID */
-async function refuseHoarding(ctx: Context): Promise<void> {
+/** One account does not take the places of a village: whoever comes along needs none. @throws DomainError INVALID */
+async function refuseHoarding(ctx: Context, stationId: string, day: string): Promise<void> {
   const { personId } = ctx.account
   await inTurn(ctx, `appointments of ${personId}`)
-  const open = await ctx.query(
-    sql`select from cases.case where applicant_id = ${personId} and procedure = 'appointment' and closed_on is null`,
-  )
+  const open = await ctx.query(sql<{ same: boolean }>`
+    select about_id = ${stationId} and due_on = ${day} and state <> 'PASSED' as same from cases.case
+    where applicant_id = ${personId} and procedure = 'appointment' and closed_on is null`)
+  if (open.some(({ same }) => same)) {
+    const en = 'You have booked here for this day. Those who come with you need no booking; to change it, cancel first.'
+    throw wrong('INVALID', 'body.answers.day', '这天您已经约过这里了。同去的家人不用另约；要改时间，请先取消。', en)
+  }
   if (open.length >= mostAtOnce)
     throw wrong(
       'INVALID',
@@ -22,14 +27,24 @@ async function refuseHoarding(ctx: Context): Promise<void> {
     )
 }
 
+/** @param next the first day from it on which the station is open @throws DomainError INVALID */
+function refuseClosed(day: string, next: string | undefined): void {
+  if (next === day) return
+  if (next === undefined)
+    throw wrong('INVALID', 'body.answers.day', '这里近期不开门，请打电话问一问。', 'It is closed for long; ring and ask.')
+  const { zh, en } = dayInWords(next)
+  throw wrong('INVALID', 'body.answers.day', `这天不开门，之后最近是${zh}开门。`, `It is closed on this day, and opens next on ${en}.`)
+}
+
 export const ofAppointments: Partial<Consequences> = {
   /** A half day that is full still takes the old and the disabled. The lock keeps two who want its last place apart. @throws DomainError INVALID */
   async opens(ctx, _services, { atOffice }, said) {
     const { station, day, half, first } = said as { station: Chosen; day: string; half: string; first: boolean }
-    const { books, places } = await getStation(ctx, station.entryId)
+    const { books, places, openFrom } = await getStation(ctx, station.entryId)
     if (!books)
       throw wrong('INVALID', 'body.answers.station', '这里不接受网上预约，请打电话问一问。', 'No time can be booked here; ring and ask.')
-    if (!atOffice) await refuseHoarding(ctx)
+    refuseClosed(day, openFrom(day))
+    if (!atOffice) await refuseHoarding(ctx, station.entryId, day)
     if (first || places === null) return {}
     await inTurn(ctx, `appointment ${station.entryId} ${day}`)
     const { booked } = await ctx.get(sql<{ booked: number }>`

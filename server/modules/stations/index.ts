@@ -22,7 +22,7 @@ export const stations: Module = {
   ],
   handlers: () => [
     handle(contract.getStation, async (ctx, { params }) => {
-      const { places: _places, ...station } = await getStation(ctx, params.stationId)
+      const { places: _places, openFrom: _openFrom, ...station } = await getStation(ctx, params.stationId)
       return station
     }),
     handle(contract.getCalls, (ctx, { params }) => getCalls(ctx, params.stationId)),

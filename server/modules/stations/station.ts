@@ -4,6 +4,7 @@ import type { getStation as operation } from '#contract/stations'
 import { type Context, sql } from '#platform'
 import type { Answers } from '#procedures'
 import { findRegister } from '#procedures/definitions'
+import { addDays, calendarOf, dayOf } from '#rules'
 
 type Station = ReturnsOf<typeof operation>
 type Row = Pick<Station, 'id' | 'name' | 'address' | 'phone' | 'hours' | 'areaCode'> & { kind: string; answers: Answers }
@@ -11,8 +12,34 @@ type Row = Pick<Station, 'id' | 'name' | 'address' | 'phone' | 'hours' | 'areaCo
 const chosenIn = (answers: Answers, key: string) =>
   [answers[key]].flat().flatMap((one) => findRegister('stations')?.fields[key]?.options?.[String(one)] ?? [])
 
-/** `places`: how many can book each half day; null where it has set no limit. @throws DomainError NOT_FOUND */
-export async function getStation(ctx: Context, id: string): Promise<Station & { places: number | null }> {
+/** The first and last day of a closing that it has announced. */
+const closingIn = ({ closedFrom: from, closedUntil: until }: Answers): Station['closed'] =>
+  typeof from === 'string' ? { from, until: typeof until === 'string' ? until : from } : null
+
+/** So many days ahead the next one is looked for on which it is open. */
+const daysLooked = 60
+
+/** The first day from this one on which it is open: by the weekdays it has named, else by the official calendar of its county. */
+function openFrom(first: string, county: string, answers: Answers): string | undefined {
+  const [named, closed] = [(answers['days'] as string[] | undefined) ?? [], closingIn(answers)]
+  const weekdays = named.filter((one) => one !== 'HOLIDAYS')
+  return calendarOf(first, addDays(first, daysLooked), { county, market: null }).find(({ day, weekday, work, holidays }) => {
+    if (closed !== null && closed.from <= day && day <= closed.until) return false
+    if (work === 'HOLIDAY' || holidays.some(({ reach }) => reach === 'LOCAL'))
+      return named.includes('HOLIDAYS') && (weekdays.length === 0 || weekdays.includes(String(weekday)))
+    return weekdays.length === 0 ? work !== 'WEEKEND' : weekdays.includes(String(weekday))
+  })?.day
+}
+
+/** What only booking needs. */
+interface Bookable {
+  /** How many can book each half day; null where it has set no limit. */
+  places: number | null
+  openFrom: (day: string) => string | undefined
+}
+
+/** @throws DomainError NOT_FOUND */
+export async function getStation(ctx: Context, id: string): Promise<Station & Bookable> {
   const [{ kind, answers, ...station }, posts] = await Promise.all([
     ctx.get(sql<Row>`
       select g.id, g.name, g.address, g.phone, g.hours, g.area_code, g.kind, e.answers from agencies.agency g
@@ -23,11 +50,15 @@ export async function getStation(ctx: Context, id: string): Promise<Station & { 
       group by role order by role`),
   ])
   const { way, places } = answers
+  const closed = closingIn(answers)
   return {
     ...station,
     way: typeof way === 'string' ? way : '',
     wheelchair: chosenIn(answers, 'wheelchair')[0] ?? null,
     offers: chosenIn(answers, 'offers'),
+    days: chosenIn(answers, 'days'),
+    closed: closed !== null && closed.until >= dayOf(ctx.now) ? closed : null,
+    openFrom: (day) => openFrom(day, station.areaCode.slice(0, 6), answers),
     posts,
     books: (kind === 'STATION' || kind === 'SERVICE_CENTRE') && posts.length > 0 && places !== 0,
     places: typeof places === 'number' ? places : null,

@@ -3,19 +3,21 @@ import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#agencies'
-import { getCase, getMyCase, listCases, moveMyCase, openCase, openMyCase } from '#contract/cases'
+import { getCase, getMyCase, listCases, listOpenable, moveMyCase, openCase, openMyCase } from '#contract/cases'
 import type { BodyIn } from '#contract/operation'
 import { putEntry } from '#contract/registers'
 import * as contract from '#contract/stations'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
-import { sql } from '#platform'
-import { addDays, dayOf } from '#rules'
+import { setClock, sql } from '#platform'
+import { addDays } from '#rules'
 import { chosen, type Desk, deskAt, fillOffices, lastPaper, paperOf } from '../../test/offices.ts'
 import { inOrder, type Waiting } from './order.ts'
 
 const [village, township] = ['532530102201', '532530102000']
 const stationId = agencyId(village)
-const today = dayOf(new Date())
+/** A Friday; 清明 is from 4 to 6 April. */
+const today = '2026-03-13'
+const opens = { days: ['1', '5', '7'], closedFrom: '2026-03-20', closedUntil: '2026-03-22' }
 let place: OpenTestHouse
 let clerk: Desk
 let head: Desk
@@ -24,6 +26,7 @@ let resident: Person
 let station: Awaited<ReturnType<typeof chosen>>
 
 beforeAll(async () => {
+  setClock(`${today}T10:00:00+08:00`)
   place = await openTestHouse()
   await fillOffices(place)
   clerk = await deskAt(place, '盘小梅', village)
@@ -31,7 +34,7 @@ beforeAll(async () => {
   centre = await deskAt(place, '罗小琴', township)
   resident = await place.signIn('GROUP_LEADER', '丙村党支部', { name: '李阿香' })
   station = await chosen(place, stationId)
-  const answers = { name: station.name, hours: '街天照常', way: '过桥左手边', wheelchair: 'HELP', offers: ['HOME'], places: 2 }
+  const answers = { name: station.name, hours: '街天照常', way: '过桥左手边', wheelchair: 'HELP', offers: ['HOME'], places: 2, ...opens }
   const params = { organisationId: stationId, register: 'stations', entryId: stationId }
   await head.person.call(putEntry, { params, body: { answers, version: 0 } })
 })
@@ -62,16 +65,35 @@ const booking = (more: object) => ({
 test('a half day has its places, also on a Sunday, and beyond them room for the old and the disabled', async () => {
   const day = addDays(today, 7 - new Date(today).getUTCDay())
   const four = Array.from({ length: 4 }, () => booking({ day }))
-  const answered = await Promise.all(four.map((one) => resident.ask(openMyCase, one)))
+  const people = await Promise.all(four.map(() => place.signIn('MEMBER', '甲村党支部')))
+  const answered = await Promise.all(four.map(async (one, n) => people[n]?.ask(openMyCase, one)))
+  const [winner = resident] = people.filter((_, n) => answered[n]?.status === 200)
   const booked = four.filter((_, n) => answered[n]?.status === 200).map(({ params }) => params)
   expect(booked).toHaveLength(2)
   expect((await resident.refusal(openMyCase, booking({ day }))).fields).toMatchObject([{ path: 'body.answers.half' }])
   const { caseId = '' } = booked[0] ?? {}
-  expect(await resident.call(getMyCase, { params: { caseId } })).toMatchObject({ state: 'MORNING', agreed: true })
-  expect(await paperOf(place, resident, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
-  await resident.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', seen: 99, answers: {} } })
-  for (const more of [{}, { first: true }, { half: 'AFTERNOON' }]) await resident.call(openMyCase, booking({ day, ...more }))
-  expect((await resident.refusal(openMyCase, booking({ day, first: true }))).fields[0]?.message).toContain('同时最多')
+  expect(await winner.call(getMyCase, { params: { caseId } })).toMatchObject({ state: 'MORNING', agreed: true })
+  expect(await paperOf(place, winner, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
+  await winner.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', seen: 99, answers: {} } })
+  await winner.call(openMyCase, booking({ day }))
+  await resident.call(openMyCase, booking({ day, first: true }))
+})
+
+const refusedOn = async (who: Person, more: object) => (await who.refusal(openMyCase, booking(more))).fields[0]?.message
+
+test('one account has one place a day at a station, and four in all', async () => {
+  const [eager, day] = [await place.signIn('MEMBER', '甲村党支部'), '2026-03-16']
+  await eager.call(openMyCase, booking({ day }))
+  for (const more of [{}, { first: true }, { half: 'AFTERNOON' }]) expect(await refusedOn(eager, { day, ...more })).toContain('已经约过')
+  for (const date of [23, 27, 29]) await eager.call(openMyCase, booking({ day: `2026-03-${date}` }))
+  expect(await refusedOn(eager, { day: '2026-03-30' })).toContain('同时最多')
+})
+
+test('nobody books a day on which it is closed, and whoever tries is told the next on which it is open', async () => {
+  const [usual, old] = [await chosen(place, centre.organisationId), { first: true }]
+  expect(await refusedOn(resident, { day: '2026-03-17', ...old }), 'a Tuesday, and then its own closing').toContain('3月23日')
+  expect(await refusedOn(resident, { day: '2026-04-05' }), 'a Sunday that is a holiday').toContain('4月10日')
+  expect(await refusedOn(resident, { day: '2026-04-04', station: usual }), 'working days, where it has not said').toContain('4月7日')
 })
 
 test('nobody books where nobody works, or months ahead', async () => {
@@ -169,6 +191,27 @@ test('the township inspects, the station puts it right in its time, the township
     const { fields } = await person.refusal(openCase, { params: { organisationId, caseId: randomUUID() }, body })
     expect(fields).toMatchObject([{ path: 'body.answers.station' }])
   }
+})
+
+test('what is not put right goes to the level above the inspector, which ends it', async () => {
+  const government = await deskAt(place, '段县长', '532530000000')
+  const caseId = await centre.open('inspection', { station, seenOn: today, amiss: true, findings: '常年不开门' })
+  expect(await centre.refused(caseId, 'reportSilence', { left: '没有动静' }), 'the station has its time').toContain('最早')
+  await clerk.take(caseId, 'fix', { done: '没有人手' })
+  await centre.take(caseId, 'report', { left: '还是不开门' })
+  expect(await government.waiting()).toEqual(['站点检查：没有改好，待上级处理'])
+  await government.take(caseId, 'settle', { measure: '由镇中心派人轮值' })
+  expect(await lastPaper(government, caseId)).toMatch(/站点检查记录.*还是不开门.*由镇中心派人轮值/s)
+})
+
+test('a post is offered what it may open, and nothing at which it would be refused whatever it answers', async () => {
+  const [branch, committee] = [await place.signIn('BRANCH_SECRETARY', '甲村党支部'), await place.signIn('ORG_DEPARTMENT', '甲县委')]
+  const offered = async (who: Person, organisationId: string) => (await who.call(listOpenable, { params: { organisationId } })).codes
+  const [atBranch, atStation] = [await offered(branch, place.node('甲村党支部').id), await offered(clerk.person, stationId)]
+  for (const codes of [atBranch, atStation]) expect(codes.filter((code) => ['inspection', 'info-request'].includes(code))).toEqual([])
+  expect([atBranch, atStation]).toEqual([expect.arrayContaining(['promise']), expect.arrayContaining(['handover'])])
+  expect(await offered(centre.person, centre.organisationId)).toEqual(expect.arrayContaining(['inspection', 'info-request']))
+  expect(await offered(committee, place.node('甲县委').id), 'a county leads no community').not.toContain('whistle')
 })
 
 test('what runs short stands on 今天 until there is enough again', async () => {

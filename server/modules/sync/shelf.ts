@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { listReports } from '#contract/dispatch'
 import { listDuties, summariseDuties } from '#contract/duties'
-import { getMyCase, listMyCases } from '#contract/cases'
+import { getMyCase, listMyCases, listOpenable } from '#contract/cases'
 import { getProcedure, listProcedures } from '#contract/procedures'
 import { getRule, listProvisions } from '#contract/provisions'
 import { me } from '#contract/identity'
@@ -138,6 +138,7 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
     ...own,
     // For whoever works on the road.
     ...(holds(post.role, 'handle:case') ? [{ operation: listReports, params }] : []),
+    ...(holds(post.role, 'take:case', true) ? [{ operation: listOpenable, params, daily: true } as const] : []),
     { operation: listProvisions, query: { at: post.node.county }, daily: true },
     ...(holds(post.role, 'read:organisation') ? [{ operation: getOrganisation, params, daily: true } as const] : []),
     ...(holds(post.role, 'write:gathering')

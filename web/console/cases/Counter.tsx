@@ -3,11 +3,12 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import { Redirect } from 'wouter'
 import { listProcedures } from '#contract/procedures'
+import { useBegins } from '../../shared/cases/useBegins.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Answer } from '../frame/Answer.tsx'
 import { useAddress } from '../frame/address.ts'
-import { useMay, useMayBegin } from '../frame/may.ts'
+import { useMay } from '../frame/may.ts'
 import { Beginning } from './Beginning.tsx'
 
 interface CounterProps {
@@ -18,7 +19,7 @@ interface CounterProps {
 export function Counter({ organisationId, onOpened }: CounterProps) {
   const t = useT()
   const say = useSay()
-  const mayBegin = useMayBegin()
+  const begins = useBegins()
   const isParty = useMay()('read:organisation')
   const all = useOperation(listProcedures, {})
   // Ctrl-K leads straight to one of them.
@@ -30,17 +31,15 @@ export function Counter({ organisationId, onOpened }: CounterProps) {
     <Answer asked={all}>
       {({ items }) => (
         <ul className="to-do card lined">
-          {items
-            .filter(({ begins }) => mayBegin(begins, organisationId))
-            .map((one) => (
-              <li key={one.code}>
-                <div>
-                  <b>{say(one.words)}</b>
-                  <p>{say(one.about)}</p>
-                </div>
-                <Button onClick={() => setCode(one.code)}>{t('console.cases.begin')}</Button>
-              </li>
-            ))}
+          {items.filter(begins).map((one) => (
+            <li key={one.code}>
+              <div>
+                <b>{say(one.words)}</b>
+                <p>{say(one.about)}</p>
+              </div>
+              <Button onClick={() => setCode(one.code)}>{t('console.cases.begin')}</Button>
+            </li>
+          ))}
         </ul>
       )}
     </Answer>

@@ -6,6 +6,7 @@ import { getProcedure, listProcedures } from '#contract/procedures'
 import { listItemForms } from '#contract/services'
 import type { Carried, Form } from '#procedures'
 import { formOf, type Guide } from '../../shared/cases/said.ts'
+import { isServed } from '../../shared/cases/useBegins.ts'
 import { call } from '../../shared/client.ts'
 
 /** Something that is applied for, as far as a counter needs it. */
@@ -53,7 +54,7 @@ export async function fetchKit(agencyId: string): Promise<Kit> {
     offered.push(...page.items.map((guide) => offeredOf(office, guide, guide.spelt)))
     cursor = page.next
   }
-  const served = others.filter(({ begins, of, own }) => begins === null && of !== 'organisation' && !own?.asked)
+  const served = others.filter(isServed)
   const guides = served.map(async ({ code, spelt }) => offeredOf(office, await call(getProcedure, { params: { code } }), spelt))
   return { office, places, offered: [...offered, ...(await Promise.all(guides))] }
 }

@@ -8,6 +8,7 @@ import { listMembers } from '#contract/members'
 import { searchOrganisations } from '#contract/organisations'
 import { listItems } from '#contract/services'
 
+import { isServed } from '../../shared/cases/useBegins.ts'
 import { dayOf, showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
@@ -105,8 +106,9 @@ export function Find({ organisationId, onClose }: FindProps) {
       const name = say(kind.words)
       const inArea = { key, name, note: t(`console.area.${area}`), path: `${workPath(area)}?kind=${key}` }
       if (!handles) return area !== 'services' && isWorkOf(true, kind) && pagesFor(may).includes(workPages[area]) ? [inArea] : []
-      // What an agency writes down itself stands in its work area; everything else is applied for at the counter.
-      return [agencies && begins !== null ? inArea : { key, name, note: t('console.cases.open'), path: `/cases?new=${key}` }]
+      // What an agency writes down itself stands in its work area; what people ask for is applied for at the counter.
+      if (agencies && begins !== null) return [inArea]
+      return isServed(kind) ? [{ key, name, note: t('console.cases.open'), path: `/cases?new=${key}` }] : []
     })
   const asked: Goal[] = (handles && words.length > 1 ? cases : []).map((row) => ({
     key: row.id,

@@ -16,17 +16,19 @@ import { Apply } from '../services/Apply.tsx'
 export function Station({ id }: { id: string }) {
   const t = useT()
   const say = useSay()
+  const language = useLanguage()
   const asked = useOperation(getStation, { params: { stationId: id } })
   const and = t('shared.confirmers.and')
   return (
     <Page title={asked.data?.name ?? t('stations.title')} {...(!isKiosk && { back: '/agencies' })}>
       <Asked asked={asked}>
-        {({ hours, address, way, wheelchair, phone, posts, offers, books, areaCode }) => {
+        {({ hours, days, closed, address, way, wheelchair, phone, posts, offers, books, areaCode }) => {
           const facts = (
             <section className="card" aria-label={t('stations.about')}>
               <Facts
                 rows={[
                   [t('mobile.agencies.hours'), hours || t('stations.notSaid')],
+                  [t('stations.days'), days.map(say).join(and)],
                   [t('mobile.agencies.address'), address],
                   [t('stations.way'), way],
                   [t('stations.wheelchair'), wheelchair === null ? t('stations.notSaid') : say(wheelchair)],
@@ -47,6 +49,15 @@ export function Station({ id }: { id: string }) {
           // Whoever stands at the kiosk has found the way.
           return (
             <>
+              {closed !== null && (
+                <p className="card">
+                  <b>
+                    {t('stations.closed', {
+                      days: [...new Set([closed.from, closed.until])].map((day) => showDay(day, language)).join(' – '),
+                    })}
+                  </b>
+                </p>
+              )}
               {!isKiosk && facts}
               <Waiting id={id} />
               <Rows

@@ -1,22 +1,17 @@
-/** Which kinds of cases the organisation or agency of one's post writes down itself. The server decides; this spares filling in a form that it would refuse. */
-import { getAgency } from '#contract/agencies'
-import type { ReturnsOf } from '#contract/operation'
-import type { listProcedures } from '#contract/procedures'
-import { holds, isAgency, type Permission } from '#contract/roles'
+/** Which kinds of cases the organisation or agency of one's post writes down itself, as the server says: nobody fills in a form that it would refuse. */
+import { listOpenable } from '#contract/cases'
+import { holds } from '#contract/roles'
+import type { Guide } from './said.ts'
 import { useOperation } from '../query.ts'
 import { useSession } from '../session.tsx'
 
-type Kind = Omit<ReturnsOf<typeof listProcedures>['items'][number], 'spelt'>
+/** Does a counter write it down for somebody who has come? */
+export const isServed = ({ begins, of, own, voluntary }: Pick<Guide, 'begins' | 'of' | 'own' | 'voluntary'>): boolean =>
+  begins === null && of !== 'organisation' && !own?.asked && !voluntary
 
-export function useBegins(): (kind: Kind) => boolean {
+export function useBegins(): (kind: { code: string }) => boolean {
   const { post } = useSession()
-  const atAgency = post !== null && isAgency({ kind: post.organisationKind })
-  const agency = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: atAgency }).data
-  return ({ begins, beginsAt, agencies, local, of }) => {
-    if (post === null || begins === null || !holds(post.role, begins as Permission, true)) return false
-    if (!atAgency) return of === 'organisation'
-    const answers = ({ matter, level }: { matter: string; level: string }) =>
-      agency?.level === level && agency.matters.some((one) => one === matter)
-    return agencies && local !== true && (beginsAt?.some(answers) ?? true)
-  }
+  const enabled = post !== null && holds(post.role, 'take:case', true)
+  const codes = useOperation(listOpenable, { params: { organisationId: post?.organisationId ?? '' } }, { enabled }).data?.codes
+  return ({ code }) => codes?.includes(code) === true
 }
