@@ -16,6 +16,7 @@ export {
   placesWithin,
   reachOf,
   searchAgencies,
+  successorOf,
 } from './nodes.ts'
 export { areaOf, listAnswering, type Office, officesFor, sayOfAgencies } from './read.ts'
 

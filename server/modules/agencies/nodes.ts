@@ -12,12 +12,19 @@ export async function findPlaces(ctx: Context, ids: readonly string[]): Promise<
   return [...organisations, ...agencies]
 }
 
-/** Who stands above an agency, the nearest first; undefined for a party organisation, whose superiors are its own kind. */
-export async function agenciesAbove(ctx: Context, path: string): Promise<Pick<Node, 'id' | 'name'>[] | undefined> {
+/** Who stands above an agency and is not closed, the nearest first; undefined for a party organisation, whose superiors are its own kind. */
+export async function agenciesAbove(ctx: Context, path: string): Promise<Pick<Node, 'id' | 'name' | 'path'>[] | undefined> {
   const rows = await ctx.query(sql<Pick<Node, 'id' | 'name' | 'path'>>`
-    select id, name, path from agencies.agency where path = any(${[...superiorPaths(path), path]}::text[]) order by length(path) desc`)
+    select id, name, path from agencies.agency where path = any(${[...superiorPaths(path), path]}::text[])
+      and (closed_on is null or path = ${path}) order by length(path) desc`)
   return rows[0]?.path === path ? rows.slice(1) : undefined
 }
+
+/** Who does the work of a place: itself, or once an agency is closed the nearest above it. */
+export const successorOf = async (
+  ctx: Context,
+  place: Pick<Node, 'id' | 'name' | 'path' | 'ended'>,
+): Promise<Pick<Node, 'id' | 'name' | 'path'>> => (place.ended ? (await agenciesAbove(ctx, place.path))?.[0] : undefined) ?? place
 
 /** The path of all those to whom a place speaks: a department of a government speaks to the offices and stations below that government. */
 export const reachOf = (path: string): string => path.replace(/(?<=\/)d\d{1,2}\/$/, '')

@@ -2,6 +2,7 @@
 import type { ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/agencies'
 import { type Context, DomainError, type RawBuilder, relation, sql } from '#platform'
+import { successorOf } from './nodes.ts'
 
 type Agency = ReturnsOf<typeof contract.getAgency>['departments'][number]
 
@@ -54,21 +55,25 @@ export interface Office {
   name: string
 }
 
-/** Who answers for each of these in a place, in order; undefined where nobody does. The matter `GOVERNMENT` asks for the government of the place itself. */
+/**
+ * Who answers for each of these in a place, in order; undefined where nobody does. The matter `GOVERNMENT` asks for the government of the place itself.
+ * Where all that would are closed, the office above does.
+ */
 export async function officesFor(
   ctx: Context,
   area: string,
   wanted: readonly { matter: string; level: string }[],
 ): Promise<(Office | undefined)[]> {
-  const rows = await ctx.query(sql<Office & { n: number }>`
-    select w.n::int, g.id, g.path, g.name
+  const rows = await ctx.query(sql<Office & { n: number; ended: boolean }>`
+    select w.n::int, g.id, g.path, g.name, g.ended
     from unnest(${wanted.map(({ matter }) => matter)}::text[], ${wanted.map(({ level }) => level)}::text[]) with ordinality as w(matter, level, n)
     join areas.area own on own.code = ${area} join areas.area a on a.code = any(own.above || own.code) and a.level = w.level
-    join lateral (select g.id, g.path, g.name from agencies.charge c join agencies.agency d on d.id = c.agency_id
-      join agencies.agency g on g.id = case when w.matter = 'GOVERNMENT' and d.kind = 'DEPARTMENT' then d.parent_id else d.id end and g.closed_on is null
-      where c.area_code = a.code and c.matter in (w.matter, 'ANY') order by c.matter = 'ANY' limit 1) g on true`)
+    join lateral (select g.id, g.path, g.name, g.closed_on is not null as ended from agencies.charge c join agencies.agency d on d.id = c.agency_id
+      join agencies.agency g on g.id = case when w.matter = 'GOVERNMENT' and d.kind = 'DEPARTMENT' then d.parent_id else d.id end
+      where c.area_code = a.code and c.matter in (w.matter, 'ANY') order by ended, c.matter = 'ANY' limit 1) g on true`)
+  const offices = await Promise.all(rows.map((row) => successorOf(ctx, row)))
   return wanted.map((_, i) => {
-    const found = rows.find(({ n }) => n === i + 1)
+    const found = offices[rows.findIndex(({ n }) => n === i + 1)]
     return found === undefined ? undefined : { id: found.id, path: found.path, name: found.name }
   })
 }

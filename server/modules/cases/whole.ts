@@ -1,5 +1,5 @@
 /** A case as it is read from its entries: its life, and the offices that stand on its sides. */
-import { findPlaces, type Office, officesFor } from '#agencies'
+import { findPlaces, type Office, officesFor, successorOf } from '#agencies'
 import { type Context, DomainError, type RawBuilder, type Services, sql } from '#platform'
 import { type Answers, type Carried, isChosen, isOffice, latestOf, type Life, partsOf, type Procedure } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
@@ -78,12 +78,14 @@ export async function officesOf(
           areaCode,
           ofMatter.map(({ side }) => side),
         )
+  const working = new Map<string, Office>()
+  for (const place of [...places, ...superiors]) working.set(place.id, await successorOf(ctx, place))
   return new Map(
     offices.flatMap(({ name, side }, i): [string, Office][] => {
       const place = places.find(({ id }) => id === placeIds[i])
       // Above the highest there is nobody else.
       const superior = 'above' in side ? superiors.find(({ id }) => id === place?.parentId) : undefined
-      const office = 'matter' in side ? found[ofMatter.findIndex((one) => one.name === name)] : (superior ?? place)
+      const office = 'matter' in side ? found[ofMatter.findIndex((one) => one.name === name)] : working.get((superior ?? place)?.id ?? '')
       return office === undefined ? [] : [[name, { id: office.id, path: office.path, name: office.name }]]
     }),
   )
