@@ -93,3 +93,9 @@ export async function verifyCertificate(
   const isFresh = list !== undefined && at < list.expiresAt
   return { outcome: stands === certificateStatus.VALID && isFresh ? 'GENUINE' : 'UNCHECKED', content }
 }
+
+/** The signed text that a PDF of the platform holds, attached and uncompressed; undefined where it holds none, or different ones. */
+export function certificateIn(file: Uint8Array): string | undefined {
+  const [found, ...others] = new Set(new TextDecoder('latin1').decode(file).match(/eyJ[\w-]{1,200}\.[\w-]{1,4000}\.[\w-]{86}~/g))
+  return others.length === 0 ? found : undefined
+}

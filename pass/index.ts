@@ -6,6 +6,7 @@ export { fromBase45, toBase45 } from './base45.ts'
 export { fromBase64url, toBase64url } from './base64url.ts'
 export {
   type CertificateContent,
+  certificateIn,
   type CertificateOutcome,
   certificateStatus,
   type CertificateVerdict,

@@ -258,6 +258,8 @@ export interface Step<C = Condition> {
   onlyWhoOpened?: true
   /** Makes the clocks of the whole longer. */
   extends?: TimeRule
+  /** Though the case stays where it stands, the applicant is told of it and given this paper. */
+  paper?: Sentence
   /** Clocks of the whole that begin with this step run from the day the case came into this state: after silence the time counts from the receipt. */
   asOf?: string
   /** May be taken for many cases together; each succeeds or fails by itself. */

@@ -242,6 +242,7 @@ export const disabilitySubsidy = procedure({
       most: 1,
       anytime: true,
       extends: 'SVC-SUBSIDY.extend',
+      paper: { zh: '延长办理期限告知书', en: 'Notice of an extension' },
     },
     stop: {
       words: { zh: '终止办理', en: 'End the case' },

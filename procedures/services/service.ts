@@ -18,6 +18,15 @@ const amount: Form = {
     must: { hold: 'answers.amount > 0', says: say('金额应当大于0', 'The amount must be above 0') },
   },
 }
+/** Source: 土地权属争议调查处理办法 31. */
+const ruling: Form = {
+  established: { words: say('查明了哪些事实？', 'Which facts are established?'), short: say('查明的事实', 'Established'), type: 'text' },
+  ordered: {
+    words: say('怎么裁决？写明归谁，谁在什么时候前做什么', 'What is ruled? Whose it is, and who does what by when'),
+    short: say('裁决内容', 'Ruled'),
+    type: 'text',
+  },
+}
 const view = { words: say('意见', 'Opinion'), type: 'text', optional: true } as const
 const examination: Form = {
   fits: {
@@ -83,12 +92,13 @@ function inThreeHands(item: Item, form: Form): Addition {
     ...(n < item.deliveries.length - 1 && { when: `answers.delivery == "${way}"` }),
     to: way === 'ELECTRONIC' ? 'ISSUED' : way === 'STATION' ? 'AT_STATION' : 'GRANTED',
   }))
-  const decided = item.pays ? { form: 'amount' } : { bulk: true as const }
+  const rules = item.type === 'RULING'
+  const decided = rules ? { words: say('作出裁决', 'Rule'), form: 'ruling' } : item.pays ? { form: 'amount' } : { bulk: true as const }
   return {
     forms: {
       examination,
       again: { doubt: { words: say('要再查什么？', 'What is to be looked at again?'), type: 'text' } },
-      ...(item.pays && { amount }),
+      ...(rules ? { ruling: { ...ruling, ...(item.pays && amount) } } : item.pays && { amount }),
     },
     states: {
       RECEIVED: { words: say('待受理', 'Received'), within: 'SVC-CASE.accept', otherwise: 'silence' },
@@ -164,6 +174,7 @@ function inThreeHands(item: Item, form: Form): Addition {
           most: 1,
           anytime: true,
           extends: 'SVC-CASE.extend',
+          paper: say('延长办理期限告知书', 'Notice of an extension'),
         },
       }),
     },
@@ -349,6 +360,12 @@ const byWord = (item: Item): Addition => ({
   },
 })
 
+/** A certificate that is taken back ends a case that still runs: nothing is delivered or confirmed any more. @param from where it may stand then */
+const takenBack = (from: readonly string[]): Addition => ({
+  states: { TAKEN_BACK: { words: say('证照已撤销', 'The certificate was taken back'), end: 'refused' } },
+  steps: { takeBack: { words: say('撤销证照', 'Certificate taken back'), from, by: 'machine', to: 'TAKEN_BACK', anytime: true } },
+})
+
 function together(additions: readonly Addition[]): Required<Addition> {
   const all = <Part>(of: (addition: Addition) => Record<string, Part> | undefined) =>
     Object.fromEntries(additions.flatMap((addition) => Object.entries(of(addition) ?? {})))
@@ -362,14 +379,16 @@ export function procedureOf(item: Item): Procedure {
   const { matter, level, promised, statutory, links = [] } = item
   const apply = formOf(item)
   const isInstant = promised === undefined
-  const { forms, states, steps } = together([
+  const handled = together([
     ...(isInstant ? [onTheSpot(item)] : [inThreeHands(item, apply), delivery(item)]),
     ...(links.length > 0 ? [special(links)] : []),
     ...('lacking' in apply ? [deficient] : []),
     ...(item.byPromise ? [byWord(item)] : []),
     { forms: reception.forms, states: reception.states },
   ])
-  const among = (names: readonly string[]) => names.filter((name) => name in states)
+  const among = (names: readonly string[]) => names.filter((name) => name in handled.states)
+  const certified = item.result === undefined ? [] : among(['GRANTED', 'AT_STATION', 'CHECKING', 'DOUBTED'])
+  const { forms, states, steps } = together([handled, ...(certified.length > 0 ? [takenBack(certified)] : [])])
   const since = isInstant ? 'RECEIVED' : among(['ACCEPTED', 'DEFICIENT'])
   // The law that sets an item up seldom states its limits.
   const guide = say('本事项的办事指南', 'the guide of this item')

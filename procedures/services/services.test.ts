@@ -19,6 +19,12 @@ test('no item has a finding', () => {
 test('nor has the procedure of any that is written out, or of one thing in life', () => {
   const procedures = [...all.slice(0, writtenItems.length).map(procedureOf), ...livesOn(day).map(procedureOfLife)]
   expect(procedures.flatMap((one) => lint(one).map(({ at, says }) => `${one.code} ${at}: ${says}`))).toEqual([])
+  const undying = procedures.flatMap(({ code, states, steps }) =>
+    Object.entries(states).flatMap(([name, { certificate, end }]) =>
+      certificate !== undefined && end === undefined && steps['takeBack']?.from.includes(name) !== true ? [`${code} ${name}`] : [],
+    ),
+  )
+  expect(undying, 'would go on though its certificate was taken back').toEqual([])
   expect(livesOn(day).map(({ parts }) => parts.length)).toEqual(lives.map(({ items }) => items.length))
 }, 60_000)
 

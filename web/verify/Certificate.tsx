@@ -2,11 +2,11 @@
  * Whoever is shown a certificate scans its code and comes here. The signed text stands after `#` and never leaves the phone: the platform is only asked
  * for its keys and for a list that thousands of certificates share.
  */
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { numberInParts } from '#contract/cases'
 import { getCertificateIssuer } from '#contract/certificates'
 import type { ReturnsOf } from '#contract/operation'
-import { type CertificateContent, type CertificateOutcome, verifyCertificate } from '#pass'
+import { type CertificateContent, certificateIn, type CertificateOutcome, verifyCertificate } from '#pass'
 import { untilInWords } from '../shared/certificates/words.ts'
 import { showDay } from '../shared/dates.ts'
 import { useLanguage, useT } from '../shared/i18n.ts'
@@ -16,7 +16,7 @@ import { Aloud } from './Aloud.tsx'
 import { Switches } from './Switches.tsx'
 
 interface Found {
-  outcome: CertificateOutcome | 'NO_CODE' | 'NO_ANSWER'
+  outcome: CertificateOutcome | 'NO_CODE' | 'NOT_IN_FILE' | 'NO_ANSWER'
   content: CertificateContent | null
 }
 
@@ -28,6 +28,7 @@ const tones: Record<Found['outcome'], Tone> = {
   NOT_OURS: 'stop',
   UNCHECKED: 'again',
   NO_CODE: 'again',
+  NOT_IN_FILE: 'again',
   NO_ANSWER: 'again',
 }
 
@@ -41,8 +42,25 @@ async function fetchText(path: string): Promise<string | undefined> {
   }
 }
 
+const noneInFile = 'file'
+/** Bytes; a certificate has some 50,000. */
+const largestFile = 20_000_000
+
+/** A PDF is judged as the code that it holds; the file stays on this device. */
+async function read(file: File | undefined): Promise<void> {
+  if (file === undefined) return
+  const found = file.size > largestFile ? undefined : certificateIn(new Uint8Array(await file.arrayBuffer()))
+  window.location.hash = found ?? noneInFile
+}
+
+const dropped = (event: DragEvent) => {
+  event.preventDefault()
+  if (event.type === 'drop') void read(event.dataTransfer?.files[0])
+}
+
 async function judge(text: string): Promise<Found> {
   if (text === '') return { outcome: 'NO_CODE', content: null }
+  if (text === noneInFile) return { outcome: 'NOT_IN_FILE', content: null }
   try {
     const { jwks } = JSON.parse((await fetchText(getCertificateIssuer.path)) ?? '') as ReturnsOf<typeof getCertificateIssuer>
     return await verifyCertificate(text, jwks.keys, (uri) => fetchText(new URL(uri).pathname), new Date())
@@ -54,6 +72,7 @@ async function judge(text: string): Promise<Found> {
 export function Certificate() {
   const t = useT()
   const [found, setFound] = useState<Found>()
+  const picker = useRef<HTMLInputElement>(null)
   useEffect(() => {
     // The next code that is scanned may open in this tab: no answer to the one before may stand under it.
     const check = async () => {
@@ -65,7 +84,13 @@ export function Certificate() {
     const anew = () => void check()
     anew()
     window.addEventListener('hashchange', anew)
-    return () => window.removeEventListener('hashchange', anew)
+    window.addEventListener('dragover', dropped)
+    window.addEventListener('drop', dropped)
+    return () => {
+      window.removeEventListener('hashchange', anew)
+      window.removeEventListener('dragover', dropped)
+      window.removeEventListener('drop', dropped)
+    }
   }, [])
   const title = t('certificates.check.title')
   useEffect(() => {
@@ -83,6 +108,10 @@ export function Certificate() {
       </header>
       <main>
         <div role="status">{found === undefined ? <p className="card">{t('certificates.check.checking')}</p> : <Said {...found} />}</div>
+        <button type="button" className="button outline" onClick={() => picker.current?.click()}>
+          {t('certificates.check.file')}
+        </button>
+        <input ref={picker} type="file" accept="application/pdf" hidden onChange={({ target }) => void read(target.files?.[0])} />
         <p className="verify-promises">{t('certificates.check.local')}</p>
       </main>
     </div>

@@ -173,7 +173,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
         at: row.at ?? ctx.now.toISOString(),
         answers: told[i] ?? {},
         form: step === undefined ? defined.opens.form : (step.form ?? null),
-        paper: row.state === rows[i - 1]?.state ? null : (defined.states[row.state]?.paper ?? null),
+        paper: (row.state === rows[i - 1]?.state ? step?.paper : defined.states[row.state]?.paper) ?? null,
       }
     }),
     steps: Object.entries(defined.steps).flatMap(([name, step]) => {

@@ -71,7 +71,7 @@ async function tellApplicants(ctx: Context, moved: readonly Moved[], events: rea
       const event = last.get(id)
       // What has changed elsewhere is news although the case stands where it stood.
       const followed = steps[String(event?.data['step'])]
-      const isNews = followed?.follows !== undefined && followed.to === 'same'
+      const isNews = followed?.to === 'same' && (followed.follows ?? followed.paper) !== undefined
       const stands = isNews ? followed.words : states[state]?.words
       if (stands === undefined || event?.accountId === accountId) return []
       return [

@@ -11,7 +11,7 @@ import { listWhoLooked } from '#contract/identity'
 import { listNotifications } from '#contract/notifications'
 import { getProcedurePaper } from '#contract/procedures'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
-import { verifyCertificate } from '#pass'
+import { certificateIn, verifyCertificate } from '#pass'
 import { keyFileOf, newKey, readKeys, Secrets, setClock, sql, writeKeys } from '#platform'
 import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
 import { type Desk, deskAt, fillOffices } from '../../test/offices.ts'
@@ -50,7 +50,11 @@ const seniorCard = (person = personCalled('李阿香')) =>
 async function printed(caseId: string): Promise<{ text: string; pages: number; token: string }> {
   const { certificate } = await resident.call(contract.getMyCertificate, { params: { caseId } })
   const file = (await resident.ask(cases.getMyCasePaper, { params: { caseId, entryId: certificate?.entryId ?? '' } })).body as Buffer
-  return { ...readPdf(file), token: /\/URI \(http:[^)]+\/verify\/certificate#([^)]+)\)/.exec(file.toString('latin1'))?.[1] ?? '' }
+  const source = file.toString('latin1')
+  const token = /\/URI \(http:[^)]+\/verify\/certificate#([^)]+)\)/.exec(source)?.[1] ?? ''
+  expect(/\/Type \/EmbeddedFile.*?\nstream\n(.*?)\nendstream/s.exec(source)?.[1] ?? '', 'attached to the file').toBe(token)
+  expect(certificateIn(file) ?? '', 'as the page finds it').toBe(token)
+  return { ...readPdf(file), token }
 }
 
 const fetched = (address: string) => place.house.app.inject({ url: new URL(address).pathname })
@@ -98,7 +102,7 @@ test('a stranger’s library accepts what is printed; it holds no full name and 
   )
   const verdicts = await Promise.all(changed.map((one) => verifyCertificate(one, jwks.keys, fetchList, new Date())))
   expect(new Set(verdicts.map(({ outcome }) => outcome))).toEqual(new Set(['NOT_OURS']))
-  await expect(stranger(changed.at(-20) ?? '')).rejects.toThrow(/Signature/)
+  await expect(stranger(`${token.slice(0, -20)}${token.at(-20) === 'A' ? 'B' : 'A'}${token.slice(-19)}`)).rejects.toThrow(/Signature/)
 })
 
 test('it is not called genuine without a list, by an old one, or by that of another county', async () => {
@@ -175,6 +179,30 @@ test('granted on a promise, it verifies until the promise was found untrue', asy
   await place.catchUp()
   expect(await judged(token)).toBe('TAKEN_BACK')
   expect((await printed(id)).text).toMatch(/撤销决定书.*没有消毒设施/)
+})
+
+test('taken back before it was delivered or checked, it is handed over no more and waits for nobody', async () => {
+  const [officer, head] = [await deskAt(place, '白卫健', county, 'HEALTH'), await deskAt(place, '钱局长', county, 'HEALTH', 'AGENCY_HEAD')]
+  for (const promise of [false, true]) {
+    const answers = { applicant: personCalled('王小三'), businessName: '小三理发店', premises: '村口', delivery: 'WINDOW', promise }
+    const id = await clerk.open('service.public-hygiene', answers, village)
+    await clerk.take(id, 'accept')
+    if (!promise) await officer.take(id, 'examine', { fits: true }).then(() => head.take(id, 'grant'))
+    await head.person.call(contract.takeBackCertificate, act(head, id, '材料造假'))
+    expect(await (promise ? officer.refused(id, 'check', { fits: true }) : clerk.refused(id, 'hand'))).toContain('证照已撤销')
+    expect([...(await clerk.waiting()), ...(await officer.waiting())].join()).not.toContain('卫生')
+  }
+})
+
+test('a ruling says what was found and what is ordered', async () => {
+  const answers = { applicant: personCalled('盘老大'), otherSide: '邓老二', site: '上寨水田', story: '田埂被挪了', delivery: 'ELECTRONIC' }
+  const body = { procedure: 'service.land-dispute', version: 1, areaCode: village, answers }
+  const { id } = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+  await clerk.take(id, 'accept')
+  await clerk.take(id, 'examine', { fits: true })
+  expect(await chief.refused(id, 'grant')).toBe('body.answers.established')
+  await chief.take(id, 'grant', { established: '田埂向东挪了两米', ordered: '以原田埂为界，十五日内恢复' })
+  expect((await printed(id)).text).toMatch(/邓老二.*田埂向东挪了两米.*决定如下.*以原田埂为界，十五日内恢复。.*行政复议/)
 })
 
 test('erasing its case leaves the paper valid and its reasons unreadable; it can still be taken back', async () => {

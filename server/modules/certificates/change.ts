@@ -1,6 +1,6 @@
 /** Issuing again 补发 and taking back 撤销: each ends the present edition. */
-import { refuseOwn, sealAnswers } from '#cases'
-import { cannot, type Context, DomainError, notify, type Projection, type Sentence, sql } from '#platform'
+import { moveByItself, refuseOwn, sealAnswers } from '#cases'
+import { cannot, type Context, DomainError, notify, type Projection, type Sentence, type Services, sql } from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { count, dayOf, everywhere } from '#rules'
 import { type Certificate, isUndone, putEdition, stateNow } from './certificate.ts'
@@ -40,12 +40,16 @@ export async function reissue(ctx: Context, certificate: Certificate, act: Act, 
   })
 }
 
-/** Source: 行政许可法 69; the remedy 行政复议法 20, 行政诉讼法 46. @throws DomainError WRONG_STATE, SAME_PERSON, ID_TAKEN */
-export async function takeBack(ctx: Context, certificate: Certificate, act: Act): Promise<void> {
+/**
+ * A case that still runs ends with it, by its step `takeBack`. Source: 行政许可法 69; the remedy 行政复议法 20, 行政诉讼法 46.
+ * @throws DomainError WRONG_STATE, SAME_PERSON, ID_TAKEN
+ */
+export async function takeBack(ctx: Context, keys: Pick<Services, 'secrets'>, certificate: Certificate, act: Act): Promise<void> {
   if (wasDone(certificate, act, 'TAKEN_BACK')) return
   if (certificate.present.state !== 'VALID') throw takenBack()
   await refuseOwn(ctx, certificate.whole, true)
   await end(ctx, certificate, act, 'TAKEN_BACK')
+  await moveByItself(ctx, keys, certificate.whole, 'takeBack')
   await tellHolder(ctx, certificate, act, {
     title: { zh: '已撤销', en: 'taken back' },
     body: {

@@ -58,7 +58,7 @@ export function routes(services: Services): Handled[] {
     handle(contract.takeBackCertificate, async (ctx, { node, params: { caseId, actId }, body }) => {
       await holdCase(ctx, caseId)
       const read = await readAtOffice(ctx, node, caseId)
-      await takeBack(ctx, mustBe(read, ['head']), { actId, ...body })
+      await takeBack(ctx, services, mustBe(read, ['head']), { actId, ...body })
       return shownAfter(ctx, read)
     }),
     handle(contract.getCertificateIssuer, (_ctx, { origin }) => publicKeys(services, origin)),

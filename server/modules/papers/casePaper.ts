@@ -145,7 +145,9 @@ export async function writeCasePaper(
   } else {
     const by = entry.by.zh === '' || entry.by.zh === machine ? '按规定' : `经${signed}办理`
     const last = entry.id === whole.entries.at(-1)?.id
-    sheet.paragraph(`${asks}，${by}，现通知如下：${last ? whole.stateWords.zh : entry.words.zh}。`)
+    sheet.paragraph(
+      `${asks}，${by}，现通知如下：${last && steps[entry.step]?.paper === undefined ? whole.stateWords.zh : entry.words.zh}。`,
+    )
     const rows = rowsOf(ofOrganisation ? toldIn(guide, whole, entry) : formOf(guide, entry.form), latest(guide, whole, entry))
     if (rows.length > 0) sheet.table([150, 298], rows)
     sheet.gap(8)

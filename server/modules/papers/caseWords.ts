@@ -32,6 +32,14 @@ export const machine = '系统自动办理'
 /** Whoever is refused something is told how to object. Source: 行政复议法 20, 行政诉讼法 46. */
 export const remedy = '如对本决定不服，可以自收到之日起六十日内依法申请行政复议，或者六个月内向人民法院提起行政诉讼。'
 
+export const asSentence = (text: string): string => text.replace(/[^。！？]$/u, '$&。')
+
+/** The paragraphs of a ruling; undefined for any other decision. */
+export const ruled = ({ established, ordered }: Answers): string[] | undefined =>
+  typeof established === 'string' && typeof ordered === 'string'
+    ? [`经查明：${asSentence(established)}`, '决定如下：', asSentence(ordered)]
+    : undefined
+
 /** @param fen whole 分 */
 export const inYuan = (fen: number): string => `${(fen / 100).toFixed(2)}元`
 

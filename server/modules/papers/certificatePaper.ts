@@ -4,7 +4,7 @@ import { numberInParts } from '#contract/cases'
 import { type Answers, isPerson, peopleIn } from '#procedures'
 import { findItem, findProcedure } from '#procedures/definitions'
 import { maskIdentity } from '#rules'
-import { type Case, finished, type Guide, inYuan, latest, remedy, saidIn } from './caseWords.ts'
+import { asSentence, type Case, finished, type Guide, inYuan, latest, remedy, ruled, saidIn } from './caseWords.ts'
 import { fonts } from './fonts.ts'
 import { body, centred, note, Sheet, small } from './sheet.ts'
 import { dayInWords, dayOfMoment } from './words.ts'
@@ -52,7 +52,8 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
   const known = entry === undefined ? {} : latest(guide, whole, entry)
   const [[, person] = []] = peopleIn(known)
   // Some results are decisions, which nobody holds.
-  const isDecision = /(决定|裁决)书$/.test(title)
+  const ruling = ruled(known)
+  const isDecision = ruling !== undefined || /(决定|裁决)书$/.test(title)
   const again = `第${present.edition - 1}次，${dayInWords(dayOfMoment(present.issuedAt))}；以前所发的作废`
   const facts = [
     [isDecision ? '申请人' : '持证人', holder],
@@ -62,17 +63,19 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
     ['有效期', validUntil === null ? '' : `${dayInWords(validFrom)}至${dayInWords(validUntil)}`],
     ['补发', present.edition === 1 ? '' : again],
   ].filter(([, text]) => text !== '')
-  const ground = known['promise'] === true ? '和申请人的承诺' : '，经审查符合条件'
+  const ground = known['promise'] === true ? '和申请人的承诺' : ruling === undefined ? '，经审查符合条件' : ''
+  const isFull = facts.length > 6 || ruling !== undefined
   const sheet = new Sheet(await fonts(), { title, foot: `${title}　${whole.number}`, at: new Date(present.issuedAt) })
   sheet.centred(title, { ...heading, size: Math.max(20, Math.min(heading.size, Math.floor(440 / title.length))) }, true)
   sheet.centred(`编号　${numberInParts(whole.number)}`, { size: 12, lead: 30 })
-  sheet.gap(facts.length > 6 ? 8 : 28)
-  sheet.paragraph(`根据${guide.source.zh}${ground}，${isDecision ? '作出本决定' : '特发此证'}。`, facts.length > 6 ? small : body)
+  sheet.gap(isFull ? 8 : 28)
+  sheet.paragraph(`根据${guide.source.zh}${ground}，${isDecision ? '作出本决定' : '特发此证'}。`, isFull ? small : body)
   sheet.gap(14)
   const rows = facts.map(([name = '', text = '']) => [centred(name, true), { text }])
-  sheet.table([120, 328], rows, { height: facts.length > 6 ? 0 : 36 })
+  sheet.table([120, 328], rows, { height: isFull ? 0 : 36 })
   if (isDecision) {
     sheet.gap(8)
+    for (const text of ruling ?? []) sheet.paragraph(text, small)
     sheet.paragraph(remedy, note, 0)
   }
   // Code and signature stand at the foot, however little is said above them.
@@ -80,6 +83,7 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
   sheet.gap(Math.max(14, sheet.room - foot - 1))
   sheet.keep(foot)
   sheet.codeBeside(address, codeSide)
+  sheet.attach('certificate.sd-jwt', 'application/dc+sd-jwt', new URL(address).hash.slice(1))
   const below = sheet.room - codeSide - 10
   sheet.gap(36)
   sheet.right(`${isDecision ? '决定' : '发证'}机关（盖章）`, small, 0)
@@ -101,7 +105,7 @@ async function writeRevocation(whole: Case, { title: { zh: name }, holder, valid
   sheet.gap(8)
   if (holder !== '') sheet.paragraph(`${holder}：`, body, 0)
   sheet.paragraph(`${dayInWords(validFrom)}发给您的“${name}”，现决定撤销，自${dayInWords(day)}起不得再使用。理由如下：`)
-  sheet.paragraph(present.reason.replace(/[^。！？]$/u, '$&。'))
+  sheet.paragraph(asSentence(present.reason))
   sheet.paragraph(remedy)
   sheet.closing(issuer.name, `（盖章）${dayInWords(day)}`)
   return { title, content: await finished(sheet) }

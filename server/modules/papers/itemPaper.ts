@@ -8,7 +8,7 @@ import type { ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/services'
 import { type Answers, type Clock, clocksOf, dueHere, timeInWords } from '#procedures'
 import { cited } from '#procedures/services'
-import { type Case, finished, formOf, type Guide, inYuan, latest, remedy, rowsOf, saidIn } from './caseWords.ts'
+import { asSentence, type Case, finished, formOf, type Guide, inYuan, latest, remedy, rowsOf, ruled, saidIn } from './caseWords.ts'
 import { fonts } from './fonts.ts'
 import { body, centred, note, Sheet, small } from './sheet.ts'
 import { dayInWords } from './words.ts'
@@ -60,12 +60,14 @@ const terms = ({ item, said, clocks, decider }: Then): Fact[] => [
 ]
 
 const granted = ({ asked, known, said, told }: Then): Wording => ({
-  says: [`${asked}，${known['promise'] === true ? '根据您的承诺，决定予以批准，事后核查' : '经审查符合条件，决定予以批准'}。`],
+  says: ruled(known) ?? [
+    `${asked}，${known['promise'] === true ? '根据您的承诺，决定予以批准，事后核查' : '经审查符合条件，决定予以批准'}。`,
+  ],
   facts: [['金额', told('amount')], ...said('account', 'delivery')],
   below: [remedy],
 })
 
-/** By the state that gives the paper; every other one is a grant. */
+/** By the step or else the state that gives the paper; every other one is a grant. */
 const wordings: Record<string, (then: Then) => Wording> = {
   RECEIVED: ({ item, asked, known, said, due }) => ({
     says: [`${asked}，已收到。`],
@@ -93,6 +95,15 @@ const wordings: Record<string, (then: Then) => Wording> = {
     says: [`${then.asked}，主要材料齐全，根据您的承诺先予受理。`],
     facts: [...then.said('lacking', 'supplyBy'), ...terms(then)],
     below: ['承诺的材料补交后才作出决定；到期不补交的，视为撤回申请。'],
+  }),
+  // Source: 行政许可法 42.
+  extend: (then) => ({
+    says: [
+      `${then.asked}，不能在原定期限内作出决定，经本机关负责人批准，延长办理期限。`,
+      `理由：${then.told('reason')}`,
+      '延长后的期限如下：',
+    ],
+    facts: terms(then),
   }),
   LINK: ({ asked, told }) => ({
     says: [`${asked}，依法需要${told('link')}，预计到${told('until')}结束。`, '所需时间不计入办理期限，结束后继续计算。'],
@@ -124,7 +135,7 @@ export async function writeItemPaper(shown: Case, whole: Whole, entryId: string,
   const life = { ...whole.life, entries: whole.life.entries.slice(0, n + 1), answers: known }
   const application = formOf(guide, guide.opens)
   const decider = whole.offices.get('head')?.name ?? shown.office
-  const wording = (wordings[alike[row.state] ?? row.state] ?? granted)({
+  const wording = (wordings[row.step] ?? wordings[alike[row.state] ?? row.state] ?? granted)({
     item,
     asked: `您于${dayInWords(shown.openedOn)}提出的“${shown.words.zh}”申请`,
     step: entry.step,
@@ -132,7 +143,7 @@ export async function writeItemPaper(shown: Case, whole: Whole, entryId: string,
     said: (...keys) => saidIn(application, known, keys.length === 0 ? undefined : keys),
     told(key) {
       const [[, text] = ['', '']] = saidIn(formOf(guide, entry.form), entry.answers, [key])
-      return formOf(guide, entry.form)[key]?.type === 'text' ? text.replace(/[^。！？]$/u, '$&。') : text
+      return formOf(guide, entry.form)[key]?.type === 'text' ? asSentence(text) : text
     },
     due: before(dueHere(whole.defined, life)),
     clocks: clocksOf(whole.defined, life),

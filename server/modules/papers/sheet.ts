@@ -289,6 +289,14 @@ export class Sheet {
     this.#pen.code(url, page.left, this.#y, side)
   }
 
+  /** A file inside the PDF. It is not compressed, so that it is found without a reader of PDF. */
+  attach(name: string, type: string, text: string): void {
+    const { at } = this.#options
+    this.#doc.compress = false
+    this.#doc.file(Buffer.from(text), { name, type, creationDate: at, modifiedDate: at })
+    this.#doc.compress = true
+  }
+
   /** A double line around this page, as certificates have it. */
   frame(): void {
     for (const [inset, weight] of [

@@ -3,10 +3,11 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as cases from '#contract/cases'
 import { countCases } from '#contract/overview'
+import { listNotifications } from '#contract/notifications'
 import * as partners from '#contract/partners'
 import { getItem, listItemForms, listItems } from '#contract/services'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
-import { setClock } from '#platform'
+import { setClock, sql } from '#platform'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { type Desk, deskAt, fillOffices, lastPaper } from '../../test/offices.ts'
 import { doAdded, doWhole } from '../../test/passTime.ts'
@@ -112,6 +113,41 @@ describe('an item that takes its time', () => {
     await place.catchUp()
     const { systems } = await at.window.person.call(countCases, { params: { organisationId: at.window.organisationId } })
     expect(systems.find(({ code }) => code === 'services')?.figures).toMatchObject({ opened: 1, closed: 1, open: 0 })
+  })
+
+  test('goes to the office above when its station is closed, whether it waits there already or comes later', async () => {
+    const other = '532530102202'
+    const [station, centre] = [await deskAt(place, '旧站', other), at.window]
+    const ids = [await station.open(allowance, forAllowance({ delivery: 'STATION' }), other)]
+    ids.push(await station.open(allowance, forAllowance({ delivery: 'STATION' }), other))
+    const [early = '', late = ''] = ids
+    for (const id of ids) await centre.take(id, 'accept')
+    await decide(early, at.civil, at.civilHead, { amount: 5000 })
+    const proof = await station.open('service.residence-proof', { applicant: person('白阿妹'), purpose: '入学' }, other)
+    await place.inside((ctx) =>
+      ctx.query(sql`update agencies.agency set closed_on = platform.today() where id = ${station.organisationId}`),
+    )
+    await decide(late, at.civil, at.civilHead, { amount: 5000 })
+    await doWhole(place.house, 'cases.keepTime')
+    expect((await centre.waiting()).join()).toMatch(/^(?=.*高龄津贴2件：已批准)(?=.*居住.*待当场办理)/)
+    for (const id of ids) await centre.take(id, 'handAtStation')
+    await centre.take(proof, 'issue')
+    const params = { organisationId: centre.organisationId }
+    const { items } = await centre.person.call(cases.listCases, { params, query: { view: 'all' } })
+    expect(items.filter(({ id }) => id === early)).toHaveLength(1)
+  })
+
+  test('when its time is extended, the applicant is told and has a paper with the reason and the new day', async () => {
+    const answers = { applicant: person('王小四'), businessName: '小四理发店', premises: '村口', delivery: 'ELECTRONIC', promise: false }
+    const { id } = await apply('service.public-hygiene', answers)
+    await at.window.take(id, 'accept')
+    await place.catchUp()
+    await at.healthHead.take(id, 'extend', { reason: '道路中断' })
+    const [, month, day] = ((await own(id)).clocks[0]?.due ?? '').split('-').map(Number)
+    expect(await lastPaper(at.healthHead, id)).toMatch(new RegExp(`延长办理期限告知书.*道路中断.*${month}月${day}日前`))
+    await place.catchUp()
+    expect((await resident.call(listNotifications, { query: {} })).items[0]?.title.zh).toContain('延长办理期限')
+    await at.health.take(id, 'stop', { reason: '不开了' })
   })
 
   test('is done on the spot where the item is instant', async () => {
