@@ -40,7 +40,8 @@ export const membersIn = (answers: Answers): [field: string, member: Member][] =
 const longestFileName = 200
 const isAttached = (value: unknown): value is Attached =>
   consistsOf(value, 'fileId', 'name', 'mediaType') && (value as Attached).name.length <= longestFileName
-const mostOf = { files: 9, pages: 100 }
+/** So many files one answer may hold. */
+export const mostOf = { files: 9, pages: 100 }
 
 /** Files that answers carry. */
 export const filesIn = (answers: Answers): Attached[] =>

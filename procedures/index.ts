@@ -17,6 +17,7 @@ export {
   filesIn,
   isChosen,
   longestOf,
+  mostOf,
   isMember,
   membersIn,
 } from './form.ts'

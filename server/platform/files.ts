@@ -215,7 +215,9 @@ export class Files {
       return { id, name: before.name, mediaType: before.mediaType, bytes: before.bytes, sha256: before.sha256 }
     }
     const { used } = await ctx.get(
-      sql<{ used: number }>`select coalesce(sum(bytes), 0)::bigint as used from platform.file where account_id = ${accountId}`,
+      sql<{
+        used: number
+      }>`select coalesce(sum(bytes), 0)::bigint as used from platform.file where account_id = ${accountId} and not of_office`,
     )
     if (used + sent.bytes <= quotaOf(accountId)) return undefined
     throw cannot('QUOTA_FULL', '您的文件空间已满，请先删除不用的文件。', 'Your file space is full; delete what you no longer need.')
@@ -337,6 +339,10 @@ export async function mustOwnFiles(ctx: Context, fileIds: readonly string[], hel
   if (missing < 0) return
   throw wrong('INVALID', `body.fileIds.${missing}`, '没有找到这个文件，请重新上传。', 'There is no such file of yours; upload it again.')
 }
+
+/** A clerk scans all day: what a record of the office has taken leaves their own space. */
+export const leaveToOffice = (ctx: Context, ids: readonly string[]): Promise<unknown> =>
+  ctx.query(sql`update platform.file set of_office = true where id = any(${ids}::uuid[]) and account_id = ${ctx.account.id}`)
 
 /** A record takes files that strangers sent; no other record can take them after it. @returns those that were there */
 export const holdStrangersFiles = async (ctx: Context, ids: readonly string[]): Promise<MadeFile[]> =>

@@ -15,7 +15,16 @@ export { outsideTransactions, transact, transactAgain } from './transact.ts'
 export { comesAfter, keyOfMoment, pageBy, pageOf } from './cursor.ts'
 export { openPool, type Pool, type RawBuilder, sql } from './database.ts'
 export { cannot, DomainError, type FieldProblem, inLanguage, refuseMisfit, type Sentence, wrong, wrongCursor } from './errors.ts'
-export { forgetFiles, holdStrangersFiles, type MadeFile, mustOwnFiles, ofRecords, type StoredFile, strangers } from './files.ts'
+export {
+  forgetFiles,
+  holdStrangersFiles,
+  leaveToOffice,
+  type MadeFile,
+  mustOwnFiles,
+  ofRecords,
+  type StoredFile,
+  strangers,
+} from './files.ts'
 export {
   type Call,
   type Channel,

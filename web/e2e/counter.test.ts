@@ -2,6 +2,10 @@
  * A morning at the counter of a township by keyboard alone: ten frequent tasks with their keys counted, three of them without a network. A character that is
  * typed is a key; a card that is read is one.
  */
+import { randomBytes } from 'node:crypto'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -11,13 +15,14 @@ import { type Faces, inBothThemes, keepPicture, looked, openFaces } from './face
 
 let faces: Faces
 let page: Page
+const folder = await mkdtemp(join(tmpdir(), 'scans-'))
 
 beforeAll(async () => {
   faces = await openFaces({ offline: true })
   page = await faces.openAs('罗小琴', '/console/counter', { size: 'console' })
   await page.getByText('备用编号 200 个').waitFor()
 })
-afterAll(() => faces.close())
+afterAll(() => Promise.all([faces.close(), rm(folder, { recursive: true })]))
 
 const born = (name: string, day: string) => {
   const digits = `530000${day}777`
@@ -254,6 +259,71 @@ test('without a network, over a reload three days later: four tasks, and everyth
   await expect.poll(async () => (await follow(lost)).state).toBe('ISSUED')
   expect(await taken().getByText('被退回').count()).toBe(0)
 })
+
+/** An A4 page with grain and lines of print, as a scanner makes it at 300 dots an inch. A small one is enough, unless SCANS=full (docs/benchmarks.md). */
+async function scanned(n: number) {
+  const [width, height] = process.env['SCANS'] === 'full' ? [2480, 3508] : [124, 175]
+  const grain = randomBytes(width * height)
+  const dots = grain.map((luck, at) => {
+    const [x, y] = [at % width, Math.floor(at / width)]
+    const isPrint = y % 90 < 44 && x > width / 10 && x < width * 0.9 && (grain[(y >> 2) * width + (x >> 2)] ?? 0) < 70
+    return (isPrint ? 30 : 240) + (luck % 8)
+  })
+  const path = join(folder, `scan${n}.jpg`)
+  await sharp(dots, { raw: { width, height, channels: 1 } }).toFile(path)
+  return path
+}
+
+test(
+  'eighty pages without a network: none is left out, they arrive in their order, and the office turns them',
+  { timeout: 600_000 },
+  async () => {
+    const paths: string[] = []
+    for (let n = 80; n > 0; n -= 1) paths.push(await scanned(n))
+    await page.evaluate(async () => void (await navigator.serviceWorker.ready))
+    await page.reload()
+    await page.getByText(/备用编号/).waitFor()
+    await page.context().setOffline(true)
+    await begin('aside', 'F2', 'gljt', '高龄津贴', born('盘阿公', '19390102'))
+    await readCard(born('盘阿公', '19390102'))
+    await page.getByLabel('钱打到哪个账号').fill('6230000000009999')
+    await page.getByRole('radio', { name: /电子送达/ }).check()
+    const choice = page.getByLabel('加扫描件或照片')
+    // A disk that is full after forty keeps none, and says so once. A lowered quota would do, but Chromium hears of it only after half a minute.
+    await page.evaluate(() => {
+      // oxlint-disable-next-line typescript/unbound-method -- called with its store
+      const { put } = IDBObjectStore.prototype
+      let pages = 0
+      IDBObjectStore.prototype.put = function (value, key) {
+        if (typeof key === 'string' && key.startsWith('file ') && (pages += 1) === 40) throw new DOMException('', 'QuotaExceededError')
+        return put.call(this, value, key)
+      }
+    })
+    await choice.setInputFiles(paths)
+    await page.getByRole('alert').getByText('这 80 页都没有加上').waitFor()
+
+    await choice.setInputFiles(paths)
+    await page.getByText(/读完才能收件/).waitFor()
+    await press('Control+Enter')
+    await page.getByText(/^80 页，\d/).waitFor({ timeout: 300_000 })
+    await looked(page, 'counter-pages')
+    const receipt = await receive()
+    await taken().getByText('1 件待送出').waitFor()
+    await page.context().setOffline(false)
+    await taken().getByText('1 件待送出').waitFor({ state: 'detached', timeout: 300_000 })
+    const { id, entries } = await follow(receipt)
+    expect(entries[0]?.answers['scans']).toMatchObject(paths.toReversed().map((path) => ({ name: basename(path) })))
+
+    let fetched = 0
+    page.on('request', (request) => void (request.url().includes(`${id}/files/`) && (fetched += 1)))
+    await page.goto(`${faces.url}/console/cases?case=${id}`)
+    await page.getByLabel('80 页').selectOption('78')
+    await page.getByRole('button', { name: '下一页' }).click()
+    await page.getByRole('img', { name: 'scan80.jpg' }).waitFor()
+    await looked(page, 'counter-pages-read')
+    expect(fetched).toBeLessThanOrEqual(3)
+  },
+)
 
 test('the keys of the ten tasks, and no field asked twice', () => {
   const { aside: _aside, ...ten } = keys

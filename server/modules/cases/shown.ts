@@ -4,7 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import type * as contract from '#contract/shown'
 import { searchOrganisations, superiorsOf, trailOf } from '#organisations'
-import { type Context, DomainError, isId, pageBy, Scope, type Services, sql, wrong } from '#platform'
+import { type Context, DomainError, isId, leaveToOffice, pageBy, Scope, type Services, sql, wrong } from '#platform'
 import {
   type Answers,
   calledIn,
@@ -297,6 +297,7 @@ export async function refuseUnlisted(
             select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.caller.account?.id ?? null}`)
       if (own.length < new Set(added).size)
         throw wrong('INVALID', `body.answers.${key}`, '没有找到这个文件，请重新上传。', 'There is no such file of yours; send it again.')
+      if (form[key]?.pages === true && ctx.caller.post && isAgency(ctx.caller.post.node)) await leaveToOffice(ctx, added)
     }
     if (among === undefined || !isChosen(chosen)) continue
     if (Object.entries(form).some(([other]) => other < key && isChosen(answers[other]) && answers[other].entryId === chosen.entryId))

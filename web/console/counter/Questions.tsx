@@ -62,6 +62,9 @@ export function Questions({
   const faultOf = (key: string, field: Question<Carried>) => amissIn(key, field, answers, { today: dayHere(Date.now()) })
   function send() {
     if (busy) return
+    // Pages that are still being read would be left out.
+    const reading = own.current?.querySelector<HTMLElement>('[aria-busy=true] input')
+    if (reading) return reading.focus()
     flushSync(() => setTried(true))
     if (questions.some(([key, field]) => faultOf(key, field) !== undefined)) toWrong(own.current)
     else onSend(given(form, answers))

@@ -1,7 +1,7 @@
 /** The pages of papers, in their order and with their size. They stay on this computer, sealed, and travel right before their case. */
 import { useEffect, useId, useState } from 'react'
 import { putFile } from '#contract/files'
-import type { Attached } from '#procedures'
+import { type Attached, mostOf } from '#procedures'
 import { call, Problem } from '../../shared/client.ts'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
@@ -43,7 +43,8 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
   const { accountId } = useSession().me
   const [sizes, setSizes] = useState<ReadonlyMap<string, number>>(new Map())
   const [failed, setFailed] = useState<string[]>([])
-  const [reading, setReading] = useState(false)
+  const [far, setFar] = useState<{ done: number; of: number }>()
+  const reading = far !== undefined
   useEffect(() => {
     const unknown = files.filter(({ fileId }) => !sizes.has(fileId))
     if (unknown.length === 0) return
@@ -53,24 +54,32 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
       .then((found) => setSizes((before) => new Map([...before, ...found])))
   }, [accountId, files, sizes])
   async function add(chosen: File[]) {
+    if (reading) return
+    if (files.length + chosen.length > mostOf.pages) return setFailed([t('counter.scans.most', { most: mostOf.pages })])
     setFailed([])
-    setReading(true)
+    setFar({ done: 0, of: chosen.length })
     const store = await storeOf(accountId)
     const added: Attached[] = []
     // A scanner numbers its files: 2 comes before 10.
-    for (const file of chosen.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))) {
+    for (const [done, file] of chosen.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })).entries()) {
+      setFar({ done, of: chosen.length })
       try {
         const [page, fileId, name] = [await pageOf(file), newId(), file.name.slice(-120)]
         await (store?.keepFile(fileId, page) ?? call(putFile, { params: { fileId }, query: { name }, body: page }))
         added.push({ fileId, name, mediaType: page.type })
       } catch (error) {
-        const isFull = error instanceof DOMException && error.name === 'QuotaExceededError'
-        const why = error instanceof Problem ? error.message : t(isFull ? 'shared.storageFull' : 'counter.scans.unreadable')
+        if (error instanceof DOMException && error.name === 'QuotaExceededError') {
+          // The pages that fitted give their room back: the case itself must still be written down.
+          for (const { fileId } of added.splice(0)) await store?.forgetFile(fileId)
+          setFailed([t('counter.scans.full', { count: chosen.length })])
+          break
+        }
+        const why = error instanceof Problem ? error.message : t('counter.scans.unreadable')
         setFailed((before) => [...before, `${file.name}: ${why}`])
       }
     }
     onFiles([...files, ...added])
-    setReading(false)
+    setFar(undefined)
   }
   const remove = (gone: Attached) => {
     onFiles(files.filter((file) => file !== gone))
@@ -99,7 +108,7 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
         />
         <span className="quiet" role="status">
           {reading
-            ? t('counter.scans.reading')
+            ? t('counter.scans.reading', far)
             : files.length > 0
               ? t('counter.scans.sum', { count: files.length, size: sizeOf(files) })
               : hint}
@@ -113,12 +122,18 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
               type="button"
               className="text"
               aria-label={t('counter.scans.earlier', { name: file.name })}
-              disabled={n === 0}
+              disabled={n === 0 || reading}
               onClick={() => onFiles([...files.slice(0, n - 1), file, ...files.slice(n - 1).filter((other) => other !== file)])}
             >
               ↑
             </button>
-            <button type="button" className="text" aria-label={t('console.removeNamed', { name: file.name })} onClick={() => remove(file)}>
+            <button
+              type="button"
+              className="text"
+              disabled={reading}
+              aria-label={t('console.removeNamed', { name: file.name })}
+              onClick={() => remove(file)}
+            >
               ×
             </button>
           </li>

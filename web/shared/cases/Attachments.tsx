@@ -1,6 +1,7 @@
 /** Files that answers carry: pictures are seen, sound is heard, everything else is opened. */
 import { useEffect, useState } from 'react'
-import { type Answers, type Attached, filesIn } from '#procedures'
+import { type Answers, type Attached, filesIn, mostOf } from '#procedures'
+import { useT } from '../i18n.ts'
 import { useFile } from '../takeAway.ts'
 
 interface AttachmentsProps {
@@ -11,11 +12,12 @@ interface AttachmentsProps {
 export function Attachments({ answers, fetch }: AttachmentsProps) {
   const files = filesIn(answers)
   if (files.length === 0) return null
+  if (files.length > mostOf.files) return <Pages files={files} fetch={fetch} />
   return (
     <ul className="attached">
       {files.map((file) => (
         <li key={file.fileId}>
-          {/^(image|audio)\//.test(file.mediaType) ? <Picture file={file} fetch={fetch} /> : <Other file={file} fetch={fetch} />}
+          <One file={file} fetch={fetch} />
         </li>
       ))}
     </ul>
@@ -25,6 +27,40 @@ export function Attachments({ answers, fetch }: AttachmentsProps) {
 interface OneProps {
   file: Attached
   fetch: AttachmentsProps['fetch']
+}
+
+const One = (one: OneProps) => (/^(image|audio)\//.test(one.file.mediaType) ? <Picture {...one} /> : <Other {...one} />)
+
+/** Many pages are turned as a file is, and only the one that is read is fetched: eighty may be 70 MB. */
+function Pages({ files, fetch }: Pick<OneProps, 'fetch'> & { files: readonly Attached[] }) {
+  const t = useT()
+  const [at, turn] = useState(0)
+  const file = files[at]
+  return (
+    <div className="attached attached-pages">
+      <div>
+        <button type="button" className="text link" onClick={() => turn(Math.max(0, at - 1))}>
+          {t('shared.answer.before')}
+        </button>
+        <select
+          className="choice"
+          aria-label={t('shared.answer.pages', { count: files.length })}
+          value={at}
+          onChange={({ target }) => turn(Number(target.value))}
+        >
+          {files.map(({ fileId, name }, n) => (
+            <option key={fileId} value={n}>
+              {n + 1} / {files.length} · {name}
+            </option>
+          ))}
+        </select>
+        <button type="button" className="text link" onClick={() => turn(Math.min(files.length - 1, at + 1))}>
+          {t('shared.answer.after')}
+        </button>
+      </div>
+      {file && <One key={file.fileId} file={file} fetch={fetch} />}
+    </div>
+  )
 }
 
 function Picture({ file: { fileId, name, mediaType }, fetch }: OneProps) {

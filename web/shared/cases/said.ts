@@ -17,6 +17,7 @@ import {
   isKnown,
   latestOf,
   type Member,
+  mostOf,
   type Person,
   rounded,
   spotsIn,
@@ -54,6 +55,8 @@ export function answerInWords({ type, options = {} }: Field<Carried>, value: unk
     return [name, identityNumber, phone].filter((part) => part !== '').join(' ')
   }
   if (type === 'member' || type === 'entry') return (value as Member).name
+  if (type === 'files' && (value as Attached[]).length > mostOf.files)
+    return word('shared.answer.pages', { count: (value as Attached[]).length })
   if (type === 'files') return (value as Attached[]).map(({ name }) => name).join(word('shared.confirmers.and'))
   if (type === 'spot') return groundAsText(spotsIn(value).map(rounded))
   if (type === 'outline') return word('shared.answer.corners', { corners: spotsIn(value).length })
