@@ -3,7 +3,7 @@
  * the day of the event does not, nor does the day on which a stop begins; the day on which it ends does. Working days follow the State Council's notice and
  * the local holidays of autonomous areas. A time in days or months that would end on a day of rest ends on the next working day. Source: 行政许可法 82, 45, 民法典 203.
  */
-import { addDays, addMonths, calendarOf, cite, dayOf, daysFrom, isPublished, rule, type Sentence, type When } from '#rules'
+import { addDays, addMonths, calendarOf, changeOn, cite, dayOf, daysFrom, rule, type Sentence, type When } from '#rules'
 import type { TimeRule, Within } from './procedure.ts'
 
 /** Minutes and hours (紧急工作时) run day and night, holidays too; working hours (工作时) while offices are open. Source: CJ/T 315-2009. */
@@ -24,8 +24,6 @@ export interface Due {
   day: string
   /** A holiday on the way has not been published yet, so the day may change. */
   provisional: boolean
-  /** The year whose notice of holidays was missing. */
-  unpublished: number | null
 }
 
 /** @throws Error when the rules state no such time: a mistake of the definition */
@@ -63,27 +61,28 @@ export const timeInWords = ({ n, unit }: Time): Sentence => unitWords[unit](n)
 export const sourceOf = (reference: Within): Sentence =>
   typeof reference === 'string' ? cite(reference.split('.')[0] ?? '') : reference.source
 
-type WorkDay = { working: boolean; provisional: boolean; unpublished: number | null }
-const natural: WorkDay = { working: true, provisional: false, unpublished: null }
+type WorkDay = { working: boolean; provisional: boolean }
+const natural: WorkDay = { working: true, provisional: false }
 const years = new Map<string, ReadonlyMap<string, WorkDay>>()
 
 /** Each year of a county is looked up once. @param at county code */
 function workDay(day: string, at: string): WorkDay {
+  const change = changeOn(day, at)
+  if (change !== undefined) return { working: change.works, provisional: false }
   const year = day.slice(0, 4)
   const key = `${at} ${year}`
   let known = years.get(key)
   if (known === undefined) {
-    const unpublished = isPublished(day) ? null : Number(year)
     const days = calendarOf(`${year}-01-01`, `${year}-12-31`, { county: at, market: null })
     known = new Map(
       days.map(({ day: each, work, holidays, provisional }) => {
         const local = holidays.some(({ reach }) => reach === 'LOCAL')
-        return [each, { working: !local && (work === 'WORKDAY' || work === 'MAKE_UP'), provisional, unpublished }]
+        return [each, { working: !local && (work === 'WORKDAY' || work === 'MAKE_UP'), provisional }]
       }),
     )
     years.set(key, known)
   }
-  return known.get(day) ?? { working: false, provisional: true, unpublished: null }
+  return known.get(day) ?? { working: false, provisional: true }
 }
 
 /** The next working day of a place after this one, or so many later. */
@@ -119,11 +118,10 @@ export function momentAfter(since: string, { n, unit }: Time, at: string): Date 
  * @returns null while the clock stands still
  */
 export function dueAfter(since: string, { n, unit }: Time, stops: readonly Stop[], at: string): Due | null {
-  if (isExact({ n, unit })) return { day: dayOf(momentAfter(since, { n, unit }, at)), provisional: false, unpublished: null }
+  if (isExact({ n, unit })) return { day: dayOf(momentAfter(since, { n, unit }, at)), provisional: false }
   const isStopped = (day: string) => stops.find(({ from, until }) => from <= day && (until === null || day < until))
   let left = unit === 'months' ? daysFrom(since, addMonths(since, n)) - 1 : n
   let [day, provisional] = [since, false]
-  let unpublished: number | null = null
   while (left > 0) {
     day = addDays(day, 1)
     const stop = isStopped(day)
@@ -131,10 +129,9 @@ export function dueAfter(since: string, { n, unit }: Time, stops: readonly Stop[
     const known = unit === 'workingDays' ? workDay(day, at) : natural
     const { working } = known
     provisional ||= known.provisional
-    unpublished ??= known.unpublished
     if (stop === undefined && working) left -= 1
   }
   if (stops.some(({ until }) => until === null)) return null
-  for (; unit !== 'workingDays' && !workDay(day, at).working; day = addDays(day, 1)) ({ provisional, unpublished } = workDay(day, at))
-  return { day, provisional, unpublished }
+  for (; unit !== 'workingDays' && !workDay(day, at).working; day = addDays(day, 1)) ({ provisional } = workDay(day, at))
+  return { day, provisional }
 }

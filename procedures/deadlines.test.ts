@@ -128,9 +128,9 @@ describe('deadlines', () => {
   test('stand still while something is waited for, and are provisional where holidays are not published', () => {
     const days = (n: number) => ({ n, unit: 'workingDays' as const })
     expect(dueAfter('2026-03-02', days(5), [{ from: '2026-03-04', until: null }], at)).toBeNull()
-    expect(dueAfter('2026-12-28', days(5), [], at)).toMatchObject({ provisional: true, unpublished: 2027 })
+    expect(dueAfter('2026-12-28', days(5), [], at)).toMatchObject({ provisional: true })
     // 楚雄 rests on 15 and 16 April, which is announced each year anew.
-    expect(dueAfter('2026-04-14', days(1), [], '532301')).toMatchObject({ day: '2026-04-17', provisional: true, unpublished: null })
+    expect(dueAfter('2026-04-14', days(1), [], '532301')).toMatchObject({ day: '2026-04-17', provisional: true })
     expect(dueAfter('2026-01-31', { n: 1, unit: 'months' }, [], at)).toMatchObject({ day: '2026-02-28', provisional: false })
     expect(dueAfter('2026-02-14', { n: 30, unit: 'days' }, [], at)).toMatchObject({ day: '2026-03-16', provisional: false })
     // An emergency knows no holidays.

@@ -336,7 +336,7 @@ export function waitOf(procedure: Defined, life: Life, side = ''): Wait {
   const day = life.answers[until ?? '']
   if (typeof day !== 'string' || (limit.due !== null && limit.due.day < day)) return limit
   const soonest = runsOut(life, pace.since[0], least && longer(procedure, life, time(least, life), pace.since)).due
-  return { ...limit, due: soonest !== null && day < soonest.day ? soonest : { day, provisional: false, unpublished: null } }
+  return { ...limit, due: soonest !== null && day < soonest.day ? soonest : { day, provisional: false } }
 }
 
 /** The waits of all sides; that of the state where nobody is waited for. */

@@ -7,7 +7,7 @@ import data from './calendarDays.json' with { type: 'json' }
 import { isMarketDay, type Market } from './calendarMarket.ts'
 import { addDays, daysFrom } from './dates.ts'
 import type { Sentence } from './rule.ts'
-import { isPublished, noonOf } from './workdays.ts'
+import { calendarChanges, changeOn, isPublished, noonOf } from './workdays.ts'
 
 export interface CalendarDay {
   day: string
@@ -46,8 +46,31 @@ export function calendarOf(from: string, until: string, { county, market }: Cale
   const local = localHolidays(county, from, until)
   return Array.from({ length: Math.max(0, daysFrom(from, until)) }, (_, n) => {
     const day = addDays(from, n)
-    return dayAt(day, local.get(day) ?? [], market)
+    return changed(dayAt(day, local.get(day) ?? [], market), county)
   })
+}
+
+/** What was laid down late takes the place of all else that is known of a day. */
+function changed(known: CalendarDay, county: string): CalendarDay {
+  const change = changeOn(known.day, county)
+  if (change === undefined) return known
+  const { works, zh, en, source, area } = change
+  if (works) return { ...known, work: known.weekday <= 5 ? 'WORKDAY' : 'MAKE_UP', holidays: [], provisional: false }
+  const reach = area.length > 2 ? 'LOCAL' : 'NATIONAL'
+  const holiday = { name: { zh, en }, source: { zh: source, en: source }, reach, provisional: false } as const
+  return { ...known, work: 'HOLIDAY', holidays: [holiday], provisional: false }
+}
+
+let notices: string[][] | undefined
+
+/** All that working days follow from: while this is the same, so is every due day. */
+export function calendarEdition(): unknown {
+  if (notices === undefined) {
+    notices = []
+    for (let year = 2025; isKnown(String(year)); year += 1)
+      notices.push(calendar.getHolidaysInRange(noonOf(`${year}-01-01`), noonOf(`${year}-12-31`), true))
+  }
+  return [notices, data, calendarChanges]
 }
 
 function dayAt(day: string, local: readonly Holiday[], market: Market | null): CalendarDay {

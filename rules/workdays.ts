@@ -1,13 +1,29 @@
 /** Working days of the State Council's yearly notice, make-up Saturdays and Sundays included; years not yet published fall back to weekends. */
 import calendar from 'chinese-days'
+import changes from './calendarChanges.json' with { type: 'json' }
 import { addDays } from './dates.ts'
+
+/** Days that were made days of rest, or of work, after their year was published. `area`: how the codes of its counties begin. */
+export const calendarChanges = changes
+type CalendarChange = (typeof changes)[number]
+
+/** The latest that concerns this day. @param county six digits */
+export const changeOn = (day: string, county: string): CalendarChange | undefined =>
+  changes.findLast(({ area, days }) => days.includes(day) && county.startsWith(area))
+
+/** Those from the day after one to another, in their order. */
+export const changesBetween = (since: string, until: string, county: string): (CalendarChange & { day: string })[] =>
+  [...new Set(changes.flatMap(({ days }) => days))].toSorted().flatMap((day) => {
+    const change = since < day && day <= until ? changeOn(day, county) : undefined
+    return change === undefined ? [] : [{ ...change, day }]
+  })
 
 /** The `n`th working day after this one; the day after the event is the first. */
 export function addWorkingDays(day: string, n: number): string {
   let current = day
   for (let left = n; left > 0;) {
     current = addDays(current, 1)
-    if (calendar.isWorkday(noonOf(current))) left -= 1
+    if (changeOn(current, '530000')?.works ?? calendar.isWorkday(noonOf(current))) left -= 1
   }
   return current
 }

@@ -293,24 +293,6 @@ describe('time', () => {
     await takes('government', id, 'plan', { visitOn: dayOf(new Date()) })
     expect(await waiting('town')).toContain(id)
   })
-
-  test('reckons due days again when the holidays of their year have been published', async () => {
-    const { id } = await apply()
-    const due = () =>
-      place.inside((ctx) =>
-        ctx.get(
-          sql<{
-            due: string
-            look: string
-          }>`select t.due_on as due, k.look_on as look from cases.turn t join cases.case k on k.id = t.case_id where case_id = ${id} and done_on is null`,
-        ),
-      )
-    const right = await due()
-    await place.inside((ctx) => ctx.query(sql`update cases.turn set due_on = '2026-02-01' where case_id = ${id} and done_on is null`))
-    await place.inside((ctx) => ctx.query(sql`update cases.case set unpublished = 2026 where id = ${id}`))
-    await keepTime()
-    expect(await due()).toEqual(right)
-  })
 })
 
 test('a card for the old is answered at once, and somebody younger reaches the counter', async () => {

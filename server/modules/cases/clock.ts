@@ -4,7 +4,7 @@ import { findPlaces, type Office, successorOf } from '#agencies'
 import type { OpenWork } from '#organisations'
 import { type Context, type Job, type RawBuilder, type Services, sql } from '#platform'
 import { clocksOf, dueHere, isOffice, machineStep, permissionOf, waitOf, waitsFor } from '#procedures'
-import { addDays, dayOf, isPublished } from '#rules'
+import { addDays, dayOf } from '#rules'
 import { move, reckonAgain, tellMoved } from './move.ts'
 import { handsIn, placeFor } from './sides.ts'
 import { followOffices } from './turns.ts'
@@ -28,8 +28,7 @@ export const keepTime = (services: Services): Job => ({
       })
     }
     if (due.length === atOnce) return 'again'
-    const more = [await within((ctx) => reckonSome(ctx, services)), await within(markLate)]
-    return more.some(({ length }) => length === atOnce) ? 'again' : undefined
+    return (await within(markLate)).length === atOnce ? 'again' : undefined
   },
 })
 
@@ -130,18 +129,6 @@ async function waitsWhereNobodyIs(ctx: Context, { county, id }: Whole): Promise<
     turns.map(({ nodeId }) => nodeId),
   )
   return places.some(({ ended }) => ended)
-}
-
-/** The holidays of the next year are published in November; what was due after them is reckoned again. @returns those that were */
-async function reckonSome(ctx: Context, services: Services): Promise<unknown[]> {
-  const years = await ctx.query(sql<{ year: number }>`
-    select distinct unpublished as year from cases.case where closed_on is null and unpublished is not null`)
-  const published = years.flatMap(({ year }) => (isPublished(`${year}-01-01`) ? [year] : []))
-  if (published.length === 0) return []
-  const some = await ctx.query(sql<Found>`
-    select county, id from cases.case where unpublished = any(${published}::int[]) and closed_on is null limit ${atOnce} for update skip locked`)
-  for (const { county, id } of some) await reckonAgain(ctx, await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`))
-  return some
 }
 
 /** What is not done on the day for which it was promised is late from the next day on, and whoever counts hears of it. @returns those that have become it */

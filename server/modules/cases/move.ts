@@ -159,7 +159,7 @@ export function tellMoved(ctx: Context, { county, id, procedure, receivedBy, off
   ctx.emit({ type: 'cases.case.moved', county, nodeId: receivedBy, path: from?.path ?? '', subjectId: id, data })
 }
 
-/** Due days once more, since the holidays of a year have been published. */
+/** Due days once more, by the calendar as it now stands. */
 export async function reckonAgain(ctx: Context, whole: Whole): Promise<void> {
   await setDues(ctx, whole)
   await setPlace(ctx, whole)
@@ -181,7 +181,7 @@ function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, rec
   return ctx.query(sql`
     update cases.case set due_at = ${dueAt}::timestamptz,
       state = ${stateOf(life)}, entries = ${rows.length}, closed_on = ${closedOn}, due_on = ${due?.day ?? null}, late = ${late},
-      look_on = ${closedOn !== null || here === null ? null : addDays(here.day, 1)}, unpublished = ${here?.unpublished ?? due?.unpublished ?? null},
+      look_on = ${closedOn !== null || here === null ? null : addDays(here.day, 1)},
       trips_before = ${trips?.before ?? null}, trips_now = ${trips?.now ?? null},
       filed = ${typeof filed === 'string' ? filed : null}, about_id = ${chosenIn(life.answers)[0]?.[1].entryId ?? null},
       shown_on = case when ${below}::text is null then null else ${sinceHere(life)[0]?.on ?? dayOf(ctx.now)}::date end, shown_below = ${below}

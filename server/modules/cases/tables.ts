@@ -17,6 +17,7 @@ export const tables: Placement[] = [
     open: 'numbers and keyed hashes, read before anybody is known',
     sealed: [{ column: 'secret_sealed', hash: { column: 'secret_hash', kind: 'case' } }],
   },
+  { table: 'cases.calendar', placement: 'local', open: 'no persons' },
   { table: 'cases.entry', placement: 'distributed', by: 'county' },
   { table: 'cases.packed', placement: 'distributed', by: 'county' },
   {

@@ -2,13 +2,14 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as cases from '#contract/cases'
+import { putFile } from '#contract/files'
 import { countCases } from '#contract/overview'
 import { listNotifications } from '#contract/notifications'
 import * as partners from '#contract/partners'
 import { getItem, listItemForms, listItems } from '#contract/services'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { setClock, sql } from '#platform'
-import { addDays, checkCharacter, dayOf } from '#rules'
+import { addDays, calendarChanges, checkCharacter, dayOf } from '#rules'
 import { type Desk, deskAt, fillOffices, lastPaper } from '../../test/offices.ts'
 import { doAdded, doWhole } from '../../test/passTime.ts'
 
@@ -179,6 +180,23 @@ describe('an item that takes its time', () => {
     expect(await at.window.waiting()).toEqual([])
     expect(await at.colleague.waiting()).toEqual(['高龄津贴：待受理'])
     await at.colleague.take(id, 'stop', { reason: '申请人已经去世' })
+  })
+
+  test('of somebody who has died is ended by the office, with the reason on paper', async () => {
+    const id = await at.station.open(allowance, forAllowance(), village)
+    await at.window.take(id, 'accept')
+    await at.civil.take(id, 'stop', { reason: '申请人已于3月1日去世' })
+    expect(await lastPaper(at.civil, id)).toMatch(/终止办理告知书.*申请人已于3月1日去世/s)
+    expect(await read(at.station, id)).toMatchObject({ end: 'withdrawn', waitsFor: [], certified: false })
+  })
+
+  test('takes its scans out of the clerk’s own space, which would be full after thirty cases of eighty pages', async () => {
+    const page = () => ({ params: { fileId: randomUUID() }, query: { name: '1.pdf' }, body: Buffer.from('%PDF-1.4\n%%EOF') })
+    const { id: fileId, name, mediaType } = await at.station.person.call(putFile, page())
+    await place.inside((ctx) => ctx.query(sql`update platform.file set bytes = 2 ^ 31 where id = ${fileId}`))
+    expect((await at.station.person.refusal(putFile, page())).code).toBe('QUOTA_FULL')
+    await at.station.open(allowance, forAllowance({ scans: [{ fileId, name, mediaType }] }), village)
+    await at.station.person.call(putFile, page())
   })
 
   test('is not opened for a child without a guardian, nor for the dead by themselves, nor sent to a station that was not named', async () => {
@@ -453,5 +471,43 @@ describe('as time passes', () => {
     // Before the night's job has ended it.
     setClock(`${addDays(today(), 1)}T00:05:00+08:00`)
     expect(await at.station.refused(id, 'withdraw')).toBe('body.answers.mandated')
+  })
+
+  test('a holiday that is changed late moves both clocks, the lists and the count of what is late, and is said', async () => {
+    /** As the operator does, in the file. */
+    async function change(day: string, works: boolean) {
+      calendarChanges.push({ area: '5325', days: [day], works, zh: '调整', en: 'Changed', source: '红政办发〔2026〕9号' })
+      await doWhole(place.house, 'cases.watchCalendar')
+      await doAdded(place.house, 'cases.reckon')
+    }
+    await goTo('2026-04-07')
+    await doWhole(place.house, 'cases.watchCalendar')
+    const id = await at.station.open(allowance, forAllowance(), village)
+    await at.window.take(id, 'accept')
+    const { person: officer, organisationId } = at.civil
+    const stands = async () => {
+      await place.catchUp()
+      const rows = async (view: 'waiting' | 'all') =>
+        (await officer.call(cases.listCases, { params: { organisationId }, query: { view } })).items.filter((row) => row.id === id)
+      const { systems } = await at.window.person.call(countCases, { params: { organisationId: at.window.organisationId } })
+      return {
+        clocks: (await read(at.civil, id)).clocks.map(({ due }) => due),
+        lists: [...(await rows('waiting')), ...(await rows('all'))].map(({ due, late }) => `${due} ${late}`),
+        late: systems.find(({ code }) => code === 'services')?.figures.late ?? 0,
+      }
+    }
+    await goTo('2026-04-22')
+    const before = await stands()
+    expect(before).toMatchObject({ clocks: ['2026-04-21', '2026-05-08'], lists: ['2026-04-21 true', '2026-04-21 true'] })
+    await change('2026-04-15', false)
+    expect(await stands()).toEqual({
+      clocks: ['2026-04-22', '2026-05-09'],
+      lists: ['2026-04-22 false', '2026-04-22 false'],
+      late: before.late - 1,
+    })
+    expect((await read(at.civil, id)).clocks[0]?.sentence.zh).toContain('2026-04-15按红政办发〔2026〕9号改为放假，到2026-04-22')
+    await change('2026-04-18', true)
+    expect(await stands()).toEqual(before)
+    calendarChanges.splice(-2)
   })
 })
