@@ -7,6 +7,7 @@ import * as audit from './audit.ts'
 import * as ballots from './ballots.ts'
 import * as cases from './cases.ts'
 import * as catalogue from './catalogue.ts'
+import * as past from './past.ts'
 import * as counter from './counter.ts'
 import * as certificates from './certificates.ts'
 import * as dispatch from './dispatch.ts'
@@ -70,6 +71,7 @@ export const contracts: object[] = [
   services,
   certificates,
   catalogue,
+  past,
   reports,
   dispatch,
   partners,

@@ -332,8 +332,8 @@ export interface Procedure<C = Condition> {
    * `at a time`: an organisation or a member has only one open about the same thing that was chosen.
    */
   once?: 'year' | 'at a time'
-  /** Whoever opens it for themselves by a side that is `named` is not asked who they are. */
-  opens: { by: string | readonly string[]; form: string; state: string }
+  /** Whoever opens it for themselves by a side that is `named` is not asked who they are. `words`: what the time line calls it, unless the usual. */
+  opens: { by: string | readonly string[]; form: string; state: string; words?: Sentence }
   /** Whoever may do this at the organisation reads every case; without it, those alone who stand on a side. */
   readers?: Permission
   /** The question by whose answer cases are filed, such as the year: lists are cut by it. Others are filed under the year in which they were opened. */

@@ -41,9 +41,11 @@ export function textIn(cell: Cell | undefined): string {
 /** Wide digits and signs as narrow ones, without spaces. */
 export const narrow = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
 
-/** A day as people write it: 2026-3-1, 2026/3/1, 2026.3.1, 2026年3月1日, 20260301. What is no day stays as it is. */
+/** A day as people write it: 2026-3-1, 2026/3/1, 2026.3.1, 2026年3月1日, 20260301, with a time behind it or without. What is no day stays as it is. */
 function dayIn(text: string): string {
-  const plain = narrow(text)
+  const plain = narrow(text.replace(/[\sT]+\d\d?:\d\d(:\d\d)?$/, ''))
+  // A day that is pasted into a column of text shows as Excel counts it.
+  if (/^[2-5]\d{4}$/.test(plain)) return new Date(Date.UTC(1899, 11, 30 + Number(plain))).toISOString().slice(0, 10)
   const [, year, month = '', day = ''] =
     /^(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?$/.exec(plain) ?? /^(\d{4})(\d\d)(\d\d)$/.exec(plain) ?? []
   return year === undefined ? text : `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`

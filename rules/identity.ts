@@ -8,7 +8,7 @@ import type { Sentence } from './rule.ts'
 export type IdentityVerdict = { ok: true } | { ok: false; reason: Sentence }
 
 /** 530000********0002: the first six and the last four stay. */
-export const maskIdentity = (number: string): string => `${number.slice(0, 6)}********${number.slice(-4)}`
+export const maskIdentity = (number: string): string => (number === '' ? '' : `${number.slice(0, 6)}********${number.slice(-4)}`)
 /** 138****0001. */
 export const maskPhone = (phone: string | null): string =>
   phone === null || phone === '' ? '' : `${phone.slice(0, 3)}****${phone.slice(-4)}`

@@ -11,6 +11,7 @@ import { examplesOf } from './catalogue/examples.ts'
 import { writtenItems } from './catalogue/index.ts'
 import type { Item, Written } from './item.ts'
 import { type Life, lives, partsOf, procedureOfLife } from './life.ts'
+import { pastCodeOf, procedureOfPast } from './pastCase.ts'
 import { procedureOf } from './service.ts'
 
 const first = (written: Written): Item => ({ ...written, version: 1, from: '2020-01-01', status: 'IN_USE' })
@@ -66,21 +67,24 @@ export const findLife = (code: string, version?: number): Life | undefined =>
 
 export const livesOn = (day: string): Life[] => lives.flatMap((life) => chosen(versionsOfLife(life), undefined, day) ?? [])
 
-/** The procedure of an item, or of one thing in life. */
+/** The procedure of an item, of its past cases, or of one thing in life. */
 export function findHeld(code: string, version?: number): Procedure<Carried> | undefined {
-  const found = findItem(code, version) ?? findLife(code, version)
+  const isPast = code.startsWith(pastCodeOf(''))
+  const found = findItem(isPast ? code.replace(pastCodeOf(''), 'service.') : code, version) ?? findLife(code, version)
   if (found === undefined) return undefined
   const key = `${code} ${found.version}`
-  const procedure = made.get(key) ?? compile('parts' in found ? procedureOfLife(found) : procedureOf(found))
+  const procedure =
+    made.get(key) ?? compile('parts' in found ? procedureOfLife(found) : isPast ? procedureOfPast(found) : procedureOf(found))
   made.set(key, procedure)
   return procedure
 }
 
-/** What stands for all items, and for all things in life, where rights are given and cases are counted. No case runs under these. */
+/** What stands for all items, all things in life and all past cases, where rights are given and cases are counted. No case runs under these. */
 export const kinds: readonly Procedure[] = [
   ...writtenItems
     .filter(({ promised }) => promised !== undefined)
     .slice(0, 1)
     .map((one) => ({ ...procedureOf(first(one)), code: 'service', words: say('政务服务事项', 'Service items') })),
   procedureOfLife({ code: 'life', version: 1, from: '', name: say('一件事', 'One thing in life'), about: say('', ''), parts: [] }),
+  { ...procedureOfPast({ code: '', version: 1, name: say('历史办件', 'Past cases') }), code: 'past' },
 ]

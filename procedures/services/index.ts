@@ -2,6 +2,7 @@
 export { categories } from './catalogue/categories.ts'
 export { deliveries, holderOf, type Item, itemLevels, itemStatuses, itemTypes, type Paper, procedureCodeOf, specialLinks } from './item.ts'
 export { daysOf, type Life, papersOf, type Part } from './life.ts'
+export { faultAt, pastCodeOf, pastColumns, type PastFault, pastIn, type PastRow, plainFormer, repeatedIn } from './pastCase.ts'
 export { cited } from './application.ts'
 export { additionOf, differenceOf } from './itemDifference.ts'
 export { codeElement, entriesOf, factsOf, inOneLine, nameOf, partNames, parts, saidOf } from './itemElements.ts'

@@ -1,8 +1,9 @@
 /** What a branch carries away: minutes from the phone, the year from the console, the calendar at an address that can be revoked. */
 import { readFile } from 'node:fs/promises'
+import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, toPage } from './faces.ts'
+import { barriers, type Faces, keepPicture, looked, openFaces, toPage } from './faces.ts'
 
 let faces: Faces
 
@@ -57,4 +58,71 @@ test('a member takes the notice from the phone, and opens and revokes a calendar
   await page.getByRole('button', { name: '停用 我的手机' }).click()
   await page.getByText('还没有订阅').waitFor()
   expect((await read()).status).toBe(404)
+})
+
+/** Presses what gives a workbook. */
+async function bookFrom(page: Page, button: string | RegExp): Promise<exceljs.Workbook> {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()])
+  return new exceljs.Workbook().xlsx.readFile(await download.path())
+}
+
+async function handIn(page: Page, book: exceljs.Workbook, name: string): Promise<void> {
+  const buffer = Buffer.from(await book.xlsx.writeBuffer())
+  await page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer })
+}
+
+function setCell(book: exceljs.Workbook, row: number, head: string, value: string): void {
+  const [sheet] = book.worksheets
+  if (sheet !== undefined) sheet.getCell(row, (sheet.getRow(1).values as string[]).indexOf(head)).value = value
+}
+
+test('the province amends an item in Excel: what is unlawful is refused, and a second head agrees to the rest', async () => {
+  const page = await faces.openAs('杨立新', `/console/catalogue?q=${encodeURIComponent('高龄津贴')}`, { size: 'console' })
+  const book = await bookFrom(page, '导出 Excel')
+  await page.getByRole('button', { name: '从 Excel 导入' }).click()
+  setCell(book, 2, '承诺时限', '99个工作日')
+  await handIn(page, book, '事项.xlsx')
+  await page.getByText(/不能长于法定时限/).waitFor()
+  setCell(book, 2, '承诺时限', '5个工作日')
+  await handIn(page, book, '事项.xlsx')
+  await page.getByLabel('依据文件').fill('云政务发〔2026〕12号')
+  await looked(page, 'catalogue-trial')
+  await page.getByRole('button', { name: /^提交/ }).click()
+  await page.getByText(/已提交 1 项/).waitFor()
+  const other = await faces.openAs('和春梅', '/console', { size: 'console' })
+  await other.getByRole('region', { name: '等您办的' }).getByRole('link', { name: '去办', exact: true }).first().click()
+  await other.getByRole('button', { name: '同意并办理' }).click()
+  await other.getByText('没有等您同意的事').waitFor()
+  await other.goto(`${faces.url}/console/catalogue?item=service.old-age-allowance`)
+  await other.getByText(/云政务发〔2026〕12号/).waitFor()
+  expect(await other.getByText(/承诺时限由/).innerText()).toContain('改为“5个工作日”')
+})
+
+test('a head fills the empty sheet with past cases, mends the row that comes back, finds the case and takes it back', async () => {
+  const page = await faces.openAs('马国栋', '/console/past', { size: 'console' })
+  const book = await bookFrom(page, '下载空白表格')
+  book.worksheets[0]?.addRows([
+    ['JP-1', '高龄津贴', '盘老大', '', new Date('2019-03-01'), '2019/3/8', '办结', '金水河镇金水河村'],
+    ['JP-2', '高龄津贴', '盘<老二>', '', '2019-03-01', '2018-03-08', '不予批准', '金水河镇金水河村'],
+  ])
+  await handIn(page, book, '历年办件.xlsx')
+  await page.getByRole('button', { name: '导入 1 件' }).click()
+  await page.getByText('已导入 1 件').waitFor()
+  await looked(page, 'past-cases')
+  const toMend = await bookFrom(page, '下载要改的 1 行')
+  expect(toMend.worksheets[0]?.getRow(2).values).toEqual(
+    expect.arrayContaining(['盘<老二>', '不予批准', expect.stringContaining('早于收件日期')]),
+  )
+  setCell(toMend, 2, '办结日期', '2019-03-08')
+  await handIn(page, toMend, '改好的.xlsx')
+  await page.getByRole('button', { name: '导入 1 件' }).click()
+  await page.getByText('已导入 1 件').waitFor()
+  await page.goto(`${faces.url}/console/cases?q=jp-2`)
+  await page.getByRole('row', { name: /盘<老二>/ }).click()
+  await page.getByText('从表格导入，不是在本平台办理的').waitFor()
+  await looked(page, 'past-case')
+  await page.goto(`${faces.url}/console/past`)
+  await page.getByRole('button', { name: '撤销导入' }).first().click()
+  await page.getByRole('button', { name: '删除 1 件' }).click()
+  await page.getByText('改好的.xlsx').first().waitFor({ state: 'detached' })
 })

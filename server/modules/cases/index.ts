@@ -1,6 +1,7 @@
 /** Cases 办件: whatever somebody asks for, from the form to the answer, by procedures that are data (procedures/). */
 import { followingMoves, provideOpenWork } from '#organisations'
 import type { Module } from '#platform'
+import { reckon, watchCalendar } from './calendar.ts'
 import { follow, tellFollowers } from './chosen.ts'
 import { ofClasses } from './classes.ts'
 import { keepMinutes, keepTime, openAt } from './clock.ts'
@@ -18,6 +19,7 @@ import { tellOffices } from './tell.ts'
 
 export { openFrom, openWithPast, type Past } from './open.ts'
 export { endsInCases, openCasesOf, saidOfMembers } from './list.ts'
+export { alreadyIn, bringIn, type Closed, takeAway } from './broughtIn.ts'
 export { sealPacked } from './packed.ts'
 export { countedAt, countHandled, figuresOf, isCountedFor, isDepartment, itsKind, isNamedBy } from './measures.ts'
 export { shownTo } from './shown.ts'
@@ -53,6 +55,8 @@ export const cases: Module = {
   jobs: (services) => [
     keepTime(services),
     keepMinutes(services),
+    watchCalendar,
+    reckon(services),
     remind(services),
     follow(services),
     openPast(services),

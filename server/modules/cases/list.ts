@@ -7,6 +7,7 @@ import { nameDots } from '#members'
 import { type Context, isDay, isId, isOneOf, type Node, type RawBuilder, Scope, type Services, sql, wrongCursor } from '#platform'
 import { type Answers, isAgreed, isChosen, list, isOfOrganisation, type Side, standsInWords } from '#procedures'
 import { procedures } from '#procedures/definitions'
+import { plainFormer } from '#procedures/services'
 import { dayOf } from '#rules'
 import { openKey } from './answers.ts'
 import { countedAs, isCounted, isCountedFor, isDepartment, itsKind, kindsOf } from './measures.ts'
@@ -231,11 +232,17 @@ interface Page {
 
 /** Found by what was typed, among the cases that this office or one below it had a hand in; the newest first. */
 async function found(ctx: Context, services: Keys, node: Node, typed: string, page: Page): Promise<Listed[]> {
-  // A number is one, wherever it was asked for.
+  // A number is one, wherever it was asked for. A former one may look like anything.
+  const isOurs = hadHand(new Scope(node.path).covers(sql`t.path`))
   const numbered = matching(services, typed)
-  if (numbered !== undefined) return newest(ctx, sql`${numbered} and ${hadHand(new Scope(node.path).covers(sql`t.path`))}`, page)
-  const named = await findNamed(ctx, node, withOneDot(typed), page, (which, among) => newest(ctx, which, page, among))
-  const ids = [...named.map(({ id }) => id), ...(await saying(ctx, services, node, typed))]
+  const [formerly, others] = await Promise.all([
+    ctx.query(sql<{ id: string }>`select id from cases.case k where former = ${plainFormer(typed)} and ${isOurs}`),
+    numbered === undefined
+      ? findNamed(ctx, node, withOneDot(typed), page, (which, among) => newest(ctx, which, page, among))
+      : newest(ctx, sql`${numbered} and ${isOurs}`, page),
+  ])
+  if (numbered !== undefined && formerly.length === 0) return others
+  const ids = [...[...formerly, ...others].map(({ id }) => id), ...(await saying(ctx, services, node, typed))]
   return newest(ctx, sql`k.id = any(${ids}::uuid[])`, page)
 }
 

@@ -14,6 +14,9 @@ const mostLeasedByOne = 10_000
 const numberOf = (county: string, day: string, digits: number): string =>
   `${county}${day.slice(2, 4)}${day.slice(5, 7)}${String(digits).padStart(7, '0')}`
 
+/** One that is not leased; a case may bear it already. */
+export const anyNumber = (county: string, day: string): string => numberOf(county, day, randomInt(firstLeased))
+
 /** The keyed hash under which the secret of a case is kept. */
 export const secretOf = ({ secrets }: Pick<Services, 'secrets'>, number: string, secret: string): Buffer[] =>
   secrets.lookups('case', `${number} ${secret}`)

@@ -20,7 +20,7 @@ import {
   waitOf,
   waitsFor,
 } from '#procedures'
-import { dayOf, maskIdentity, maskPhone } from '#rules'
+import { changesBetween, dayOf, maskIdentity, maskPhone } from '#rules'
 import { casesOfPerson } from './others.ts'
 import { memberOn, type Reader } from './sides.ts'
 import { definitionOf, type Whole, whoseIn } from './whole.ts'
@@ -55,7 +55,7 @@ const machine: Sentence = { zh: '系统自动办理', en: 'done by the system' }
 const provisional: Sentence = { zh: '（当年节假日公布后再核定）', en: ' (to be confirmed when the holidays of that year are published)' }
 
 /** 自2026-03-10起15个工作日，到2026-03-31。 */
-function clockInWords({ since, time, within, due, stops, stopped }: Clock): Sentence {
+function clockInWords({ since, time, within, due, stops, stopped }: Clock, county: string): Sentence {
   const span = timeInWords(time)
   const source = sourceOf(within)
   if (since === null) return { zh: `受理后${span.zh}。依据：${source.zh}`, en: `${span.en} from its acceptance. Source: ${source.en}` }
@@ -68,9 +68,14 @@ function clockInWords({ since, time, within, due, stops, stopped }: Clock): Sent
   const spans = (to: string) => stops.map(({ from, until }) => `${from}${to}${until}`)
   const without =
     stops.length === 0 ? { zh: '', en: '' } : { zh: `，${spans('至').join('、')}不计`, en: `, without ${spans(' to ').join(', ')}` }
+  const late = changesBetween(since, due.day, county)
+  const changed = {
+    zh: late.map(({ day, works, source: by }) => `，${day}按${by}改为${works ? '上班' : '放假'}`).join(''),
+    en: late.map(({ day, works, source: by }) => `, ${day} made a day of ${works ? 'work' : 'rest'} by ${by}`).join(''),
+  }
   return {
-    zh: `自${since}起${span.zh}${without.zh}，到${due.day}${unsure.zh}。依据：${source.zh}`,
-    en: `${span.en} from ${since}${without.en}: by ${due.day}${unsure.en}. Source: ${source.en}`,
+    zh: `自${since}起${span.zh}${without.zh}${changed.zh}，到${due.day}${unsure.zh}。依据：${source.zh}`,
+    en: `${span.en} from ${since}${without.en}${changed.en}: by ${due.day}${unsure.en}. Source: ${source.en}`,
   }
 }
 
@@ -154,7 +159,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
     agreed,
     clocks: (state?.end === undefined ? clocksOf(defined, life) : []).map((clock) => ({
       words: clock.words,
-      sentence: clockInWords(clock),
+      sentence: clockInWords(clock, county),
       due: clock.due?.day ?? null,
       provisional: clock.due?.provisional ?? false,
     })),
@@ -167,7 +172,10 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
       return {
         id: row.id,
         step: row.step,
-        words: step?.words ?? (defined.sealed === true ? reported : defined.sides[row.side] === 'applicant' ? opened : written),
+        words:
+          step?.words ??
+          defined.opens.words ??
+          (defined.sealed === true ? reported : defined.sides[row.side] === 'applicant' ? opened : written),
         by: by(row),
         on: row.on,
         at: row.at ?? ctx.now.toISOString(),

@@ -11,7 +11,10 @@ export { common as commonItems, latestOf } from './find.ts'
 
 export const services: Module = {
   name: 'services',
-  tables: [{ table: 'services.version', placement: 'reference', open: 'no persons but who asked for it, in office' }],
+  tables: [
+    { table: 'services.version', placement: 'reference', open: 'no persons but who asked for it, in office' },
+    { table: 'services.past_sheet', placement: 'reference', open: 'no persons but who brought it in, in office' },
+  ],
   whileOpen: keepHeld,
   handlers: routes,
   projections: [tellLives],

@@ -1,11 +1,13 @@
 import { guide } from '#cases'
 import * as catalogue from '#contract/catalogue'
+import * as past from '#contract/past'
 import * as contract from '#contract/services'
 import { handle, type Handled, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { putAmendment, tryAmendment } from './amend.ts'
 import { pageIn, rowsAhead, rowsOn, search } from './find.ts'
 import { guideOf } from './guide.ts'
+import { listPastSheets, putPastCases, undoPastSheet } from './pastCases.ts'
 import { recordOf } from './record.ts'
 import { holdAgain } from './versions.ts'
 
@@ -26,4 +28,9 @@ export const routes = (services: Services): Handled[] => [
     holdAgain(ctx, services)
     return putAmendment(ctx, services, node, params.amendmentId, body)
   }),
+  handle(past.putPastCases, async (ctx, { node, params, body }) => ({
+    verdicts: await putPastCases(ctx, services, node, params.batchId, body),
+  })),
+  handle(past.listPastSheets, async (ctx, { node }) => ({ items: await listPastSheets(ctx, node) })),
+  handle(past.undoPastSheet, async (ctx, { node, params }) => ({ left: await undoPastSheet(ctx, node, params.batchId) })),
 ]

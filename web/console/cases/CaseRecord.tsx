@@ -3,7 +3,7 @@ import { Button, Input } from 'antd'
 import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { eraseCase, getCase, getCaseFile, getCasePaper, revealCase, numberInParts } from '#contract/cases'
-import { type Answers, peopleIn } from '#procedures'
+import { type Answers, kindOf, peopleIn } from '#procedures'
 import { Attachments } from '../../shared/cases/Attachments.tsx'
 import {
   answersInWords,
@@ -158,7 +158,7 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
             <li key={entry.id}>
               <b>{say(entry.words)}</b> <span className="quiet">{[whenTaken(guide, entry), say(entry.by)].join(' · ')}</span>{' '}
               {!spoken.some((one) => one.entry === entry) && <Rows rows={saidThen(i)} />}
-              {(entry.paper !== null || (entry === opening && isForSomebody)) && (
+              {(entry.paper !== null || (entry === opening && isForSomebody && kindOf(whole.procedure) !== 'past')) && (
                 <Paper
                   organisationId={organisationId}
                   caseId={whole.id}

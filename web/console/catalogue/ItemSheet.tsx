@@ -7,6 +7,7 @@ import { call, Problem } from '../../shared/client.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useWork } from '../../shared/query.ts'
 import { Refusal } from '../field/Field.tsx'
+import { SheetChoice } from '../field/SheetChoice.tsx'
 import { readWorkbook } from '../field/workbook.ts'
 import { Mark } from '../list/Mark.tsx'
 import { Amending } from './Amending.tsx'
@@ -18,7 +19,6 @@ const verdicts = ['wrong', 'added', 'changed', 'same'] as const
 
 export function ItemSheet({ agencyId }: { agencyId: string }) {
   const t = useT()
-  const [fileName, setFileName] = useState('')
   const [far, setFar] = useState<{ done: number; of: number }>()
   const [read, setRead] = useState<{ judged: Verdict[]; items: ItemRow[][] }>()
 
@@ -38,12 +38,7 @@ export function ItemSheet({ agencyId }: { agencyId: string }) {
     setRead({ judged, items: all.filter((_rows, n) => ['added', 'changed'].includes(judged[n]?.verdict ?? '')) })
   })
 
-  function open(input: HTMLInputElement) {
-    const file = input.files?.[0]
-    if (file === undefined) return
-    // The same file may be chosen again once it is put right.
-    input.value = ''
-    setFileName(file.name)
+  function open(file: File) {
     setRead(undefined)
     setFar(undefined)
     trying.run(file).catch(() => {})
@@ -53,13 +48,7 @@ export function ItemSheet({ agencyId }: { agencyId: string }) {
   return (
     <div className="stack">
       <p>{t('catalogue.sheetHow')}</p>
-      <div className="buttons">
-        <label className="chip file-choice" data-on={read ? undefined : ''}>
-          {t('console.registers.file')}
-          <input type="file" accept=".xlsx" disabled={trying.busy} onChange={({ target }) => open(target)} />
-        </label>
-        <span className="quiet">{fileName}</span>
-      </div>
+      <SheetChoice isNext={!read} disabled={trying.busy} onFile={open} />
       <Refusal problem={trying.problem} />
       <p role="status">
         {trying.busy && !read && (far ? t('catalogue.trying', far) : t('shared.loading'))}

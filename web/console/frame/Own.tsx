@@ -19,6 +19,7 @@ const shown: Partial<Record<Page, ComponentType>> = {
   news: lazy(async () => ({ default: (await import('../cases/News.tsx')).News })),
   queue: lazy(async () => ({ default: (await import('../queue/QueuePage.tsx')).QueuePage })),
   catalogue: lazy(async () => ({ default: (await import('../catalogue/CataloguePage.tsx')).CataloguePage })),
+  past: lazy(async () => ({ default: (await import('../past/PastPage.tsx')).PastPage })),
   agency: lazy(async () => ({ default: (await import('../agencies/AgencyPage.tsx')).AgencyPage })),
   resources: lazy(async () => ({ default: (await import('../registers/Registers.tsx')).OwnRegisters })),
   roster: lazy(async () => ({ default: (await import('../registers/Registers.tsx')).Roster })),

@@ -46,6 +46,7 @@ const places = {
   counter: { area: 'services', path: '/counter', needs: ['handle:case'] },
   queue: { area: 'services', path: '/queue', needs: ['handle:case'] },
   catalogue: { area: 'services', path: '/catalogue', needs: ['handle:case'] },
+  past: { area: 'services', path: '/past', needs: ['change:agency'] },
   agency: { area: 'services', path: '/agency', needs: ['change:agency'] },
   resources: { area: 'services', path: '/registers', needs: ['handle:case'] },
   ratings: { area: 'services', path: '/ratings', needs: ['handle:case'] },

@@ -10,6 +10,7 @@ import { newId } from '../../shared/device.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation, useWork } from '../../shared/query.ts'
 import { Refusal } from '../field/Field.tsx'
+import { SheetChoice } from '../field/SheetChoice.tsx'
 import { readWorkbook } from '../field/workbook.ts'
 import { useUndo } from '../frame/undo.tsx'
 import { Mark } from '../list/Mark.tsx'
@@ -37,7 +38,6 @@ export function Sheet({ organisationId, register }: SheetProps) {
   const [batchId, setBatchId] = useState(newId)
   const [read, setRead] = useState<{ judged: Judged[]; asks: string[]; unknown: string[] }>()
   const [amiss, setAmiss] = useState<string>()
-  const [fileName, setFileName] = useState('')
   const params = { organisationId, register: register.code }
 
   /** Long sheets go in parts; sent again, nothing is written down twice. */
@@ -58,12 +58,7 @@ export function Sheet({ organisationId, register }: SheetProps) {
     return judged
   })
 
-  async function open(input: HTMLInputElement) {
-    const file = input.files?.[0]
-    if (file === undefined) return
-    // The same file may be chosen again once it is put right.
-    input.value = ''
-    setFileName(file.name)
+  async function open(file: File) {
     setRead(undefined)
     setAmiss(undefined)
     const sheet = (await readWorkbook(file))?.[0]?.data
@@ -96,20 +91,13 @@ export function Sheet({ organisationId, register }: SheetProps) {
     }
     tell(t('console.registers.sheetDone', { count: judged.filter(({ verdict }) => verdict === 'added' || verdict === 'changed').length }))
     setRead(undefined)
-    setFileName('')
     setBatchId(newId())
   }
 
   return (
     <div className="stack">
       <p>{t('console.registers.sheetHow')}</p>
-      <div className="buttons">
-        <label className="chip file-choice" data-on={read ? undefined : ''}>
-          {t('console.registers.file')}
-          <input type="file" accept=".xlsx" disabled={sending.busy} onChange={({ target }) => void open(target)} />
-        </label>
-        <span className="quiet">{fileName}</span>
-      </div>
+      <SheetChoice key={batchId} isNext={!read} disabled={sending.busy} onFile={(file) => void open(file)} />
       {amiss !== undefined && (
         <p className="refusal" role="alert">
           {amiss}

@@ -1,0 +1,123 @@
+/**
+ * A past case 历史办件: one that was closed before the platform, and came from a sheet. It is a kind of its own, so that nothing follows from it that follows from
+ * the case of an item: nobody is waited for, no number counts it, it has no paper, no rating and no trips. Why: ADR 0032.
+ */
+import { checkIdentityNumber, type Sentence } from '#rules'
+import { type Answers, amissIn } from '../form.ts'
+import type { Form, Procedure } from '../procedure.ts'
+import { headOf, narrow, type SheetRow } from '../sheet.ts'
+import { say } from './application.ts'
+import type { Item } from './item.ts'
+
+/** Each is the state in which such a case ends. */
+const results = { DONE: say('办结', 'Done'), REFUSED: say('不予批准', 'Refused'), WITHDRAWN: say('撤回', 'Withdrawn') }
+
+/** The columns of the sheet. */
+export const pastColumns = {
+  former: { words: say('原办件编号', 'Former number'), type: 'text' },
+  item: { words: say('事项', 'Item'), type: 'text' },
+  name: { words: say('申请人', 'Applicant'), type: 'text' },
+  identityNumber: { words: say('身份证号', 'Identity number'), type: 'text', optional: true },
+  receivedOn: { words: say('收件日期', 'Received on'), type: 'day', lies: 'back' },
+  closedOn: { words: say('办结日期', 'Closed on'), type: 'day', lies: 'back' },
+  result: { words: say('办理结果', 'Result'), type: 'one of', options: results },
+  place: { words: say('所在村或乡镇', 'Village or township'), type: 'text' },
+} as const satisfies Form<never>
+
+export type PastRow = Record<keyof typeof pastColumns, string>
+
+/** What is wrong in a row. `column` is the head. */
+export interface PastFault {
+  column: string
+  says: Sentence
+}
+
+export const faultAt = (key: keyof PastRow, zh: string, en: string): PastFault => ({ column: headOf(pastColumns[key]), says: say(zh, en) })
+
+/** A former number as it is kept and looked for: narrow, in capitals, without spaces. */
+export const plainFormer = (typed: string): string => narrow(typed).toUpperCase()
+
+/** As much as can be typed into a search. */
+const longest = 60
+
+/** A row, and all that is wrong with it whatever the platform holds. @param today YYYY-MM-DD */
+export function pastIn(answers: Answers, today: string): { row: PastRow; faults: PastFault[] } {
+  const keys = Object.keys(pastColumns) as (keyof PastRow)[]
+  const said = Object.fromEntries(keys.map((key) => [key, typeof answers[key] === 'string' ? answers[key].trim() : ''])) as PastRow
+  const row = { ...said, former: plainFormer(said.former), identityNumber: narrow(said.identityNumber).toUpperCase() }
+  const amiss = (key: keyof PastRow): Sentence | undefined => {
+    const text = row[key]
+    if (text === '') return key === 'identityNumber' ? undefined : say('空着，请填上', 'It is empty; fill it in')
+    if (key !== 'item' && text.length > longest) return say(`最多${longest}个字`, `At most ${longest} characters`)
+    if (key === 'result' && !Object.hasOwn(results, text)) return say('请写办结、不予批准或撤回', 'Write Done, Refused or Withdrawn')
+    const verdict = key === 'identityNumber' ? checkIdentityNumber(text) : undefined
+    return verdict?.ok === false ? verdict.reason : amissIn(key, pastColumns[key], row, { today })
+  }
+  const faults = keys.flatMap((key) => [amiss(key) ?? []].flat().map(({ zh, en }) => faultAt(key, zh, en)))
+  if (row.closedOn < row.receivedOn && (amiss('receivedOn') ?? amiss('closedOn')) === undefined)
+    faults.push(faultAt('closedOn', '早于收件日期，请核对这两个日期', 'It is before the day it was received; check both'))
+  return { row, faults }
+}
+
+/** Of each row, the fault that an earlier one has its former number; none for the first. */
+export function repeatedIn(rows: readonly Pick<SheetRow, 'line' | 'answers'>[]): PastFault[][] {
+  const first = new Map<string, number>()
+  return rows.map(({ line, answers: { former } }) => {
+    const number = typeof former === 'string' ? plainFormer(former) : ''
+    const before = first.get(number)
+    if (before === undefined && number !== '') first.set(number, line)
+    if (before === undefined) return []
+    return [
+      faultAt('former', `与第${before}行相同；是同一件就删掉这行`, `Row ${before} has it too; if it is the same case, delete this row`),
+    ]
+  })
+}
+
+/** `past.old-age-allowance`: the procedure of an item's past cases. */
+export const pastCodeOf = (itemCode: string): string => `past.${itemCode}`
+
+export const procedureOfPast = ({ code, version, name }: Pick<Item, 'code' | 'version' | 'name'>): Procedure => ({
+  code: pastCodeOf(code),
+  version,
+  words: name,
+  about: say('平台启用前办结的件，从表格导入，只供查找。', 'Closed before the platform, and brought in from a sheet to be found.'),
+  basis: 'SVC-CASE',
+  agencies: true,
+  sides: { office: { may: 'handle:case', whose: 'sheet' } },
+  forms: {
+    received: {
+      former: { ...pastColumns.former, listed: true },
+      applicant: { words: pastColumns.name.words, type: 'person' },
+      place: pastColumns.place,
+    },
+    closed: { result: pastColumns.result },
+    brought: { sheet: { words: say('导入自表格', 'Brought in from'), type: 'entry', brought: true } },
+  },
+  opens: { by: 'office', form: 'received', state: 'RECEIVED', words: say('收件（据表格）', 'Received, as the sheet says') },
+  states: {
+    RECEIVED: { words: say('已收件', 'Received') },
+    CLOSED: { words: say('已结束', 'Closed') },
+    DONE: { words: say('历史办件：办结', 'Past case: done'), end: 'done' },
+    REFUSED: { words: say('历史办件：不予批准', 'Past case: refused'), end: 'refused' },
+    WITHDRAWN: { words: say('历史办件：撤回', 'Past case: withdrawn'), end: 'withdrawn' },
+  },
+  steps: {
+    close: {
+      words: say('办结（据表格）', 'Closed, as the sheet says'),
+      from: 'RECEIVED',
+      by: 'office',
+      to: 'CLOSED',
+      form: 'closed',
+      anytime: true,
+    },
+    bringIn: {
+      words: say('从表格导入，不是在本平台办理的', 'Brought in from a sheet; it was not handled on this platform'),
+      from: 'CLOSED',
+      by: 'office',
+      to: [{ when: 'answers.result == "DONE"', to: 'DONE' }, { when: 'answers.result == "REFUSED"', to: 'REFUSED' }, { to: 'WITHDRAWN' }],
+      form: 'brought',
+      anytime: true,
+    },
+  },
+  whole: [],
+})
