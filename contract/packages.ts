@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { operation } from './operation.ts'
 import { Act } from './sync.ts'
-import { Id, idParams, Moment } from './words.ts'
+import { Done, Id, idParams, line, Moment } from './words.ts'
 
 /** 32 bytes of a coordinate on P-256. */
 const Coordinate = z.string().regex(/^[\w-]{43}$/, '需要 43 个字符的 base64url 坐标 / must be a base64url coordinate of 43 characters')
@@ -16,6 +16,7 @@ const NamedKey = z.object({ ...EcKey.shape, kid: z.string() })
 
 /** `typ` of the signature and of the receipt, so that one can never be taken for the other. */
 export const packageType = 'yigongli-package+jws'
+export const packedFileType = 'yigongli-file+jws'
 export const receiptType = 'yigongli-receipt+jws'
 
 /** Acts in one package at most; the rest goes into the next. */
@@ -62,17 +63,21 @@ export const putDeviceKey = operation({
   fails: ['KEY_MALFORMED'],
 })
 
+const Sealed = z.string().regex(/^[\w-]+(\.[\w-]*){4}$/, '这不是一公里的交接包 / this is not a package of this platform')
+
 export const Delivered = z.object({
   packageId: Id,
   receivedAt: Moment,
   acts: z.int(),
+  /** So many of them were refused; why, only their author is told. */
+  refused: z.int(),
   /** It had been delivered before, by whomever; nothing was done now. */
   repeated: z.boolean(),
   /** A compact JWS over ReceiptContent, for the author's phone. */
   receipt: z.string(),
 })
 
-/** Anybody may carry one. What it holds is done in the name of its author; who carries it learns how many acts there were. */
+/** Anybody may carry one. What it holds is done in the name of its author; who carries it learns how many acts there were, and how many were refused. */
 export const putPackage = operation({
   id: 'packages.putPackage',
   method: 'PUT',
@@ -80,12 +85,37 @@ export const putPackage = operation({
   summary: { zh: '送达交接包', en: 'Deliver a package carried by hand' },
   access: { self: true },
   params: idParams('packageId'),
-  body: z.strictObject({
-    sealed: z
-      .string()
-      .max(700_000, '包裹太大，请分成几个 / too large; make several packages')
-      .regex(/^[\w-]+(\.[\w-]*){4}$/, '这不是一公里的交接包 / this is not a package of this platform'),
-  }),
+  body: z.strictObject({ sealed: Sealed.max(700_000, '包裹太大，请分成几个 / too large; make several packages') }),
   returns: Delivered,
   fails: ['PACKAGE_FOR_ANOTHER', 'PACKAGE_DAMAGED', 'PACKAGE_KEY_UNKNOWN', 'PACKAGE_SESSION_ENDED', 'PACKAGE_CONTENT', 'ID_TAKEN'],
+})
+
+/** What the signature of a file says of it in its protected header, beside `alg`, `kid` and `typ`. */
+export const PackedFile = z.object({ fileId: Id, name: line(120) })
+
+/** A file of 20 MiB, twice in base64url. */
+export const mostSealedBytes = 36 * 1024 * 1024
+
+/** The body is the file's bytes → JWS → JWE, as of a package but not deflated. It becomes its author's file, as by `files.putFile`. */
+export const putPackedFile = operation({
+  id: 'packages.putPackedFile',
+  method: 'PUT',
+  path: '/packed-files/:fileId',
+  summary: { zh: '送达交接包里提到的文件', en: 'Deliver a file that a package names' },
+  access: { self: true },
+  params: idParams('fileId'),
+  bodyType: 'bytes',
+  bodyLimit: mostSealedBytes,
+  returns: Done,
+  fails: [
+    'PACKAGE_FOR_ANOTHER',
+    'PACKAGE_DAMAGED',
+    'PACKAGE_KEY_UNKNOWN',
+    'PACKAGE_SESSION_ENDED',
+    'PACKAGE_CONTENT',
+    'FILE_NOT_READABLE',
+    'FILE_TYPE_REFUSED',
+    'QUOTA_FULL',
+    'ID_TAKEN',
+  ],
 })

@@ -4,7 +4,7 @@ import { Agency } from './agencies.ts'
 import { operation } from './operation.ts'
 import { roleNames } from './roles.ts'
 import { vocabulary } from './vocabulary.ts'
-import { Day, idParams, Sentence } from './words.ts'
+import { Day, Id, idParams, Sentence } from './words.ts'
 
 /** In the order in which they are called. Source: rule QUEUE-ORDER. */
 export const lanes = vocabulary({
@@ -18,8 +18,14 @@ export const callActs = vocabulary({
   SKIP: { zh: '过号，叫下一位', en: 'Skip, and call the next' },
   BACK: { zh: '过号的回来了', en: 'Skipped, and back' },
 })
-export const ticketStates = ['WAITING', 'CALLED', 'MISSED'] as const
+export const ticketStates = vocabulary({
+  WAITING: { zh: '在等', en: 'Waiting' },
+  CALLED: { zh: '正在叫', en: 'Being called' },
+  MISSED: { zh: '过号', en: 'Skipped' },
+})
 export const mostDesks = 9
+/** Numbers of one day. */
+export const mostTaken = 999
 
 const TicketNumber = z.int().min(1).max(9999)
 const Desk = z.int().min(1).max(mostDesks)
@@ -67,6 +73,39 @@ const atCounter = {
   expect: { CASE_OFFICER: ['own', 'child'], AGENCY_HEAD: ['own', 'child'] },
 } as const
 
+const Ticket = z.strictObject({
+  id: Id,
+  number: TicketNumber,
+  lane: z.enum(lanes),
+  state: z.enum(ticketStates),
+  desk: Desk.nullable(),
+  calls: z.int().min(0).max(1_000_000),
+})
+
+/** The queue of one day, whole: whoever has it can go on without a network (queue.ts). */
+const QueueDay = z
+  .strictObject({
+    day: Day,
+    taken: z.int().min(0).max(mostTaken),
+    /** How many in a row have been called before whoever has waited longest. */
+    ahead: z.int().min(0).max(mostTaken),
+    /** Those that have not been served. */
+    tickets: z.array(Ticket).max(mostTaken),
+  })
+  .refine(
+    ({ taken, tickets }) =>
+      tickets.every(
+        ({ number, state, desk }, n) =>
+          number <= taken &&
+          number > (tickets[n - 1]?.number ?? 0) &&
+          (state === 'CALLED' ? desk !== null && tickets.findIndex((one) => one.desk === desk) === n : desk === null),
+      ),
+    {
+      path: ['tickets'],
+      error: '号要从小到大、不超过已取的号，一个窗口只叫一个号 / numbers must rise and be among those taken, and a desk calls one',
+    },
+  )
+
 const Queue = z.object({
   called: Called,
   /** As they will be called if nobody else comes. `due`: it has waited longest, and others have gone before it often enough. */
@@ -76,6 +115,7 @@ const Queue = z.object({
   mostAhead: z.int(),
   /** The last seven days on which numbers were taken, the newest first. This is all that is kept. */
   days: z.array(z.object({ day: Day, taken: z.int() })),
+  today: QueueDay,
 })
 
 export const getQueue = operation({
@@ -85,6 +125,18 @@ export const getQueue = operation({
   summary: { zh: '窗口今天的排队情况', en: 'Today’s queue at a counter' },
   access: atCounter,
   params: idParams('organisationId'),
+  returns: Queue,
+})
+
+/** It takes the place of today's queue, unless that has given more numbers. One of another day changes nothing. */
+export const putQueue = operation({
+  id: 'stations.putQueue',
+  method: 'PUT',
+  path: '/organisations/:organisationId/queue',
+  summary: { zh: '交回没有网络时排的队', en: 'Hand back a queue that went on without a network' },
+  access: atCounter,
+  params: idParams('organisationId'),
+  body: QueueDay,
   returns: Queue,
 })
 

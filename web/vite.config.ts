@@ -138,7 +138,8 @@ export default defineConfig({
       output: {
         entryFileNames: ({ name }) => workerNames[name] ?? 'assets/[name]-[hash].js',
         // What a page needs of the contract is little: in a file for each of its parts it would be 17 requests more for a phone.
-        codeSplitting: { groups: [{ name: 'contract', test: /[\\/]contract[\\/]/ }] },
+        // The queue is the console's alone.
+        codeSplitting: { groups: [{ name: 'contract', test: /[\\/]contract[\\/](?!queue)/ }] },
       },
       // Importing a rule, the calendar or the pass has no effect of its own, so that a page brings only what it asks.
       treeshake: {

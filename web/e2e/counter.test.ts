@@ -9,6 +9,7 @@ import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { agencyId } from '#agencies'
 import { clockAhead, dateAhead } from '#platform'
 import { checkCharacter } from '#rules'
 import { type Faces, inBothThemes, keepPicture, looked, openFaces } from './faces.ts'
@@ -182,6 +183,26 @@ test('with a network: six tasks', { timeout: 300_000 }, async () => {
   await page.emulateMedia({ media: null })
   for (const part of [...card, granny.name]) expect(text).toContain(part)
   expect(text).not.toContain(farmer.name)
+})
+
+test('the queue goes on without a network, over a reload, and is handed back', async () => {
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready))
+  const desk = await page.context().newPage()
+  await desk.goto(`${faces.url}/console/queue`)
+  const give = async (key: string, before: number) => {
+    await desk.getByText(`${before}人在等`).waitFor()
+    await desk.keyboard.press(key)
+    await desk.getByText(`${before + 1}人在等`).waitFor()
+  }
+  await give('1', 0)
+  await page.context().setOffline(true)
+  await desk.reload()
+  await give('2', 1)
+  await desk.getByText('队先排在这台电脑上').waitFor()
+  await page.context().setOffline(false)
+  const url = `/api/stations/${agencyId('532530102000')}/calls`
+  await expect.poll(async () => (await faces.house.app.inject({ url })).json()).toMatchObject({ waiting: [2, 1] })
+  await desk.close()
 })
 
 test('without a network, over a reload three days later: four tasks, and everything arrives once', { timeout: 300_000 }, async () => {

@@ -1,5 +1,6 @@
 /** The typed client: an operation of the contract and its input become a request, its answer or a `Problem`. */
 import type { z } from 'zod'
+import { nodeHeader } from '#contract/node'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { deviceId, kept } from './device.ts'
 import { currentLanguage, word } from './i18n.ts'
@@ -229,7 +230,7 @@ async function ask<O extends Operation, T>(
   if (secret !== undefined) headers['x-secret'] = secret
   if (body !== undefined) headers['content-type'] = body instanceof Blob ? 'application/octet-stream' : 'application/json'
   const asked = Date.now()
-  let heard: Heard
+  let heard: Heard | undefined
   let said: T | Problem
   try {
     const answer = await fetch(addressOf(operation, where), {
@@ -239,14 +240,14 @@ async function ask<O extends Operation, T>(
       signal: signal ?? null,
       ...(operation.nameless === true && { credentials: 'omit', referrerPolicy: 'no-referrer' }),
     })
-    heard = { date: answer.headers.get('date'), asked, answered: Date.now() }
+    if (!answer.headers.has(nodeHeader)) heard = { date: answer.headers.get('date'), asked, answered: Date.now() }
     said = answer.ok ? await read(answer) : await problemOf(answer)
   } catch (error) {
     if ((error as Error).name === 'AbortError') throw error
     tell(undefined)
     throw new Problem('OFFLINE', 0, word('shared.notReached'))
   }
-  tell(heard)
+  if (heard !== undefined) tell(heard)
   if (!(said instanceof Problem)) return said
   if (said.code === 'NOT_SIGNED_IN') for (const listener of signedOut) listener()
   if (said.code === 'PROOF_NEEDED' && (await askForProof?.()) === true) return ask(operation, input, read, signal, inPost)

@@ -4,6 +4,7 @@ type Kept =
   | 'device'
   | 'account'
   | 'counter'
+  | 'queue'
   | 'post'
   | 'posts'
   | 'language'

@@ -147,6 +147,9 @@ export function routes(services: Services): Handled[] {
     handleReading(contract.listCases, services, async (ctx, { node, query }) =>
       listOfOffice(ctx, services, node, query.q === undefined ? query : { ...query, q: await numberMeant(ctx, query.q) }),
     ),
+    handle(counter.getCounterKey, (_ctx, { node }) =>
+      Promise.resolve({ key: services.secrets.lookups('counter key', node.id)[0]?.toString('base64') ?? '' }),
+    ),
     handle(counter.putLease, (ctx, { node, params, body }) => putLease(ctx, node, params.leaseId, body.count)),
     handle(contract.openCase, async (ctx, { node, params, body }) => {
       // Nobody is written down for a form that is refused.

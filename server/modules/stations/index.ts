@@ -4,7 +4,7 @@ import * as contract from '#contract/stations'
 import { handle, type Module } from '#platform'
 import { ofAppointments } from './booking.ts'
 import { ofInspections } from './inspecting.ts'
-import { callTicket, getCalls, getQueue, putTicket } from './queue.ts'
+import { callTicket, getCalls, getQueue, putQueue, putTicket } from './queue.ts'
 import { getStation } from './station.ts'
 import { shortStock } from './stock.ts'
 
@@ -28,10 +28,8 @@ export const stations: Module = {
     handle(contract.getCalls, (ctx, { params }) => getCalls(ctx, params.stationId)),
     handle(contract.getQueue, (ctx, { node }) => getQueue(ctx, node)),
     handle(contract.putTicket, (ctx, { node, params, body }) => putTicket(ctx, node, params.ticketId, body.lane)),
-    handle(contract.callTicket, async (ctx, { node, body }) => {
-      await callTicket(ctx, node, body)
-      return getQueue(ctx, node)
-    }),
+    handle(contract.callTicket, (ctx, { node, body }) => callTicket(ctx, node, body)),
+    handle(contract.putQueue, (ctx, { node, body }) => putQueue(ctx, node, body)),
   ],
   tasks: shortStock,
   provides() {

@@ -5,13 +5,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#agencies'
 import { getCase, getMyCase, listCases, listOpenable, moveMyCase, openCase, openMyCase } from '#contract/cases'
 import type { BodyIn } from '#contract/operation'
+import { inOrder, type Waiting } from '#contract/queue'
 import { putEntry } from '#contract/registers'
 import * as contract from '#contract/stations'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { setClock, sql } from '#platform'
 import { addDays } from '#rules'
 import { chosen, type Desk, deskAt, fillOffices, lastPaper, paperOf } from '../../test/offices.ts'
-import { inOrder, type Waiting } from './order.ts'
 
 const [village, township] = ['532530102201', '532530102000']
 const stationId = agencyId(village)

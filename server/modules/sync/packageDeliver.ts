@@ -2,12 +2,24 @@
  * Delivers a package: what it holds is done in the name of its author, by whomever it was carried, and the platform signs a receipt to be
  * carried back. Everything in one transaction; delivered again it is found, and nothing is done.
  */
+import { createHash } from 'node:crypto'
 import { CompactSign } from 'jose'
 import type { z } from 'zod'
 import { type Delivered, type ReceiptContent, receiptType } from '#contract/packages'
-import { type Account, cannot, type Context, DomainError, insert, type Secrets, sentAgain, type Services, sql } from '#platform'
+import {
+  type Account,
+  cannot,
+  type Context,
+  DomainError,
+  insert,
+  type Secrets,
+  sentAgain,
+  type Services,
+  sql,
+  type Within,
+} from '#platform'
 import { executeAct } from './acts.ts'
-import { type Opened, openPackage } from './packageOpen.ts'
+import { type Opened, openFile, openPackage } from './packageOpen.ts'
 
 type Receipt = z.output<typeof ReceiptContent>
 
@@ -19,13 +31,28 @@ export async function deliver(ctx: Context, services: Services, packageId: strin
   }
   const before = await stored(ctx, opened)
   const receipt = before ?? (await take(ctx, services, opened))
+  const { refused } = await ctx.get(sql<{ refused: number }>`
+    select count(*)::int as refused from sync.act
+    where account_id = ${opened.content.accountId} and id = any(${receipt.actIds}::uuid[]) and outcome = 'REFUSED'`)
   return {
     packageId,
+    refused,
     receivedAt: receipt.receivedAt,
     acts: receipt.actIds.length,
     repeated: before !== undefined,
     receipt: await sign(services.secrets, receipt),
   }
+}
+
+/** Keeps a file as its author's; delivered again, or sent by the author too, it is one. @throws DomainError those of `deliver` and of `Files` */
+export async function deliverFile(within: Within, { secrets, files }: Services, id: string, sealed: unknown): Promise<void> {
+  const { fileId, name, bytes, device } = await openFile(within, secrets, Buffer.isBuffer(sealed) ? sealed.toString('latin1') : '')
+  if (fileId !== id) throw new DomainError('INVALID', { fields: [{ path: 'path.fileId', message: anotherId }] })
+  const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
+  if ((await within((ctx) => files.find(ctx, id, sent, device.accountId))) !== undefined) return
+  if (device.ended) throw sessionEnded()
+  const prepared = await files.prepare(bytes)
+  await within((ctx) => files.put(ctx, id, name, prepared, device.accountId))
 }
 
 const anotherId = '网址里的编号和包裹上的不一致，请重新读取包裹 / the address names another package; read it again'

@@ -7,8 +7,8 @@ import { promisify } from 'node:util'
 import { inflateRaw } from 'node:zlib'
 import { compactDecrypt, compactVerify, decodeProtectedHeader, importJWK, type ProtectedHeaderParameters } from 'jose'
 import type { z } from 'zod'
-import { PackageContent, packageType } from '#contract/packages'
-import { type Context, DomainError, readJson, type Secrets } from '#platform'
+import { PackageContent, packageType, PackedFile, packedFileType } from '#contract/packages'
+import { type Context, DomainError, readJson, type Secrets, type Within } from '#platform'
 import { type Device, findDevice } from './packageKeys.ts'
 
 /** Bytes of content at most, unpacked: a small package must not become a large one. */
@@ -23,14 +23,29 @@ export interface Opened {
 
 /** @throws DomainError PACKAGE_FOR_ANOTHER, PACKAGE_DAMAGED, PACKAGE_KEY_UNKNOWN, PACKAGE_CONTENT */
 export async function openPackage(ctx: Context, secrets: Secrets, sealed: string): Promise<Opened> {
-  const signed = await decrypt(secrets, sealed)
-  const { kid, typ } = headerOf(signed) ?? {}
-  const device = typ === packageType && typeof kid === 'string' ? await findDevice(ctx, kid) : undefined
-  if (device === undefined) throw keyUnknown()
+  const signed = await decrypt(secrets, sealed, packageType)
+  const device = await signerOf(ctx, signed, packageType)
   const small = await verify(signed, device)
   const content = await read(small)
   if (content.accountId !== device.accountId) throw keyUnknown()
   return { content, hash: createHash('sha256').update(small).digest(), device }
+}
+
+/** A file is large, so it is opened outside any transaction. @throws DomainError those of `openPackage` */
+export async function openFile(within: Within, secrets: Secrets, sealed: string) {
+  const signed = await decrypt(secrets, sealed, packedFileType)
+  const device = await within((ctx) => signerOf(ctx, signed, packedFileType))
+  const bytes = await verify(signed, device)
+  const said = PackedFile.safeParse(headerOf(signed))
+  if (!said.success) throw contentUnknown()
+  return { ...said.data, bytes, device }
+}
+
+async function signerOf(ctx: Context, signed: string, type: string): Promise<Device> {
+  const { kid, typ } = headerOf(signed) ?? {}
+  const device = typ === type && typeof kid === 'string' ? await findDevice(ctx, kid) : undefined
+  if (device === undefined) throw keyUnknown()
+  return device
 }
 
 function headerOf(compact: string): (ProtectedHeaderParameters & { kid?: unknown; typ?: unknown; cty?: unknown }) | undefined {
@@ -41,9 +56,9 @@ function headerOf(compact: string): (ProtectedHeaderParameters & { kid?: unknown
   }
 }
 
-async function decrypt(secrets: Secrets, sealed: string): Promise<string> {
+async function decrypt(secrets: Secrets, sealed: string, type: string): Promise<string> {
   const header = headerOf(sealed)
-  if (header?.cty !== packageType) throw notAPackage()
+  if (header?.cty !== type) throw notAPackage()
   const pair = secrets.packages.find(({ publicKey }) => publicKey.kid === header.kid)
   if (pair === undefined) throw forAnother()
   try {

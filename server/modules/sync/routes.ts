@@ -1,14 +1,17 @@
 import * as packages from '#contract/packages'
 import * as contract from '#contract/sync'
-import { done, handle, type Handled, handleInBatches, type Services } from '#platform'
+import { done, handle, type Handled, handleInBatches, handleInSteps, type Services } from '#platform'
 import { listConflicts, settleConflict } from './conflicts.ts'
-import { deliver } from './packageDeliver.ts'
+import { deliver, deliverFile } from './packageDeliver.ts'
 import { platformKeys, putDeviceKey } from './packageKeys.ts'
 import { pageOf } from './shelf.ts'
 import { executeTogether } from './together.ts'
 
 /** A package holds up to two hundred acts: a few at a time, so that everything else stays fast. */
 const packageLimit = { atOnce: 3, mostWaiting: 200 }
+
+/** A sealed file is in memory several times while it is opened. */
+const fileLimit = { atOnce: 1, mostWaiting: 24 }
 
 /** Acts done in one transaction at most. */
 const mostActs = 50
@@ -24,5 +27,10 @@ export function routes(services: Services): Handled[] {
     handle(packages.getPackageKeys, () => Promise.resolve(platformKeys(services.secrets))),
     handle(packages.putDeviceKey, (ctx, { body }) => putDeviceKey(ctx, services.secrets, body)),
     handle(packages.putPackage, (ctx, { params, body }) => deliver(ctx, services, params.packageId, body.sealed), packageLimit),
+    handleInSteps(
+      packages.putPackedFile,
+      ({ params, body }, within) => done(deliverFile(within, services, params.fileId, body)),
+      fileLimit,
+    ),
   ]
 }

@@ -8,6 +8,7 @@ import type { Told } from '../../shared/offline/exchange.ts'
 import { useWork } from '../../shared/query.ts'
 import { Field } from '../field/Field.tsx'
 import { AreaField } from '../floating/AreaField.tsx'
+import { TakenAlready } from './AtOthers.tsx'
 import type { Kit, Offered, Place } from './kit.ts'
 import { applicantIn, isOther } from './person.ts'
 import { Questions } from './Questions.tsx'
@@ -71,6 +72,7 @@ export function Applying({ desk, kit, offered, filling, onFilling, onTaken, onLe
         <h2 className="title">{say(offered.words)}</h2>
         <p className="quiet">{say(offered.about)}</p>
       </div>
+      <TakenAlready desk={desk} code={code} answers={answers} />
       <Questions
         code={code}
         form={form}

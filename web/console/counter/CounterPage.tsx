@@ -98,7 +98,7 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
     },
     ...(person === undefined ? [] : [{ key: 'F4', name: t('counter.same', { name: person.name }), run: () => leaveFor({ is: 'items' }) }]),
     { key: 'F8', name: t('counter.case.label'), run: () => leaveFor({ is: 'cases' }) },
-    { key: 'F9', name: t('counter.reprint'), run: () => document.querySelector<HTMLElement>('.counter-taken li button')?.focus() },
+    { key: 'F9', name: t('counter.reprint'), run: () => document.querySelector<HTMLElement>('.counter-taken > ul button')?.focus() },
   ]
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {

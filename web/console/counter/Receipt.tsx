@@ -6,6 +6,7 @@ import type { Answers } from '#procedures'
 import { CodePicture } from '../../shared/CodePicture.tsx'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { platformOrigin } from '../../shared/origin.ts'
 import { useOperation, useWork } from '../../shared/query.ts'
 import { useFirst } from '../field/first.ts'
 import { Facts } from '../list/Facts.tsx'
@@ -67,9 +68,10 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
             office.phone !== '' && [t('counter.phone'), office.phone],
           ]}
         />
-        {number !== undefined && <CodePicture text={`${location.origin}/follow#${number}.${secret}`} label={t('console.cases.code')} />}
+        {number !== undefined && <CodePicture text={`${platformOrigin()}/follow#${number}.${secret}`} label={t('console.cases.code')} />}
         <p className="quiet">
-          {t('console.cases.takeHome', { address: `${location.host}/follow` })} {stands === 'waiting' && t('counter.later')}
+          {t('console.cases.takeHome', { address: `${new URL(platformOrigin()).host}/follow` })}{' '}
+          {stands === 'waiting' && t('counter.later')}
         </p>
       </section>
       <div className="counter-beside">

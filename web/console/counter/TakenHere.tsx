@@ -1,8 +1,10 @@
-/** Beside the window: whether the platform is reached, how many numbers are left, and what was taken here. */
+/** Beside the window: whether the platform is reached, how many numbers are left, what was taken here, and at a station node what the others took. */
 import type { KeyboardEvent } from 'react'
 import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { Mark } from '../list/Mark.tsx'
+import { AtOthers } from './AtOthers.tsx'
+import { useNode } from './node.ts'
 import type { Taken } from './slips.ts'
 import type { Desk } from './useDesk.ts'
 
@@ -21,9 +23,10 @@ export function TakenHere({ desk, onTaken }: { desk: Desk; onTaken: (taken: Take
   const say = useSay()
   const language = useLanguage()
   const { reached, left, taken, store } = desk
+  const node = useNode()
   const count = (stands: Taken['stands']) => taken.filter((one) => one.stands === stands).length
   return (
-    <aside className="card counter-taken" aria-label={t('counter.here')}>
+    <aside className={`card counter-taken${node === undefined ? '' : ' shared'}`} aria-label={t('counter.here')}>
       <div className="apart">
         <h2>{t('counter.here')}</h2>
         <Mark tone={reached ? 'ok' : 'wait'}>{t(reached ? 'counter.reached' : 'counter.away')}</Mark>
@@ -32,6 +35,7 @@ export function TakenHere({ desk, onTaken }: { desk: Desk; onTaken: (taken: Take
         {[
           count('refused') > 0 && t('counter.refused', { count: count('refused') }),
           count('waiting') > 0 && t('counter.waiting', { count: count('waiting') }),
+          node !== undefined && t(`counter.node.${node.stands}`),
           store === null && t('counter.keepsNothing'),
           left !== undefined && t(left === 0 ? 'counter.noneLeft' : 'counter.left', { count: left }),
         ]
@@ -52,6 +56,7 @@ export function TakenHere({ desk, onTaken }: { desk: Desk; onTaken: (taken: Take
           </li>
         ))}
       </ul>
+      <AtOthers desk={desk} />
     </aside>
   )
 }

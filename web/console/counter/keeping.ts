@@ -1,13 +1,17 @@
 /**
  * A computer becomes a counter when the counter's page is first opened on it. From then on the console opens there without a network, and sends what waits
- * whichever page is shown. Other desks keep nothing.
+ * whichever page is shown. So is one that opens the console at a station node. Other desks keep nothing.
  */
+import { useEffect } from 'react'
 import { me } from '#contract/identity'
+import { holds } from '#contract/roles'
 import { keep, kept } from '../../shared/device.ts'
 import { startOffline } from '../../shared/offline/offline.ts'
 import { useKeeping } from '../../shared/offline/useSync.ts'
+import { isAtNode } from '../../shared/origin.ts'
+import { useSession } from '../../shared/session.tsx'
 
-export const isCounter = (): boolean => kept('counter') !== null
+export const isCounter = (): boolean => kept('counter') !== null || isAtNode()
 
 let started = false
 
@@ -26,5 +30,13 @@ export function becomeCounter(): void {
 /** Inside the session; nothing is drawn. */
 export function Keeping(): null {
   useKeeping()
+  const { me: clerk, post } = useSession()
+  const { accountId, sessionId, name } = clerk
+  const officeId = isAtNode() && post !== null && holds(post.role, 'handle:case') ? post.organisationId : undefined
+  useEffect(() => {
+    if (officeId === undefined) return undefined
+    const joined = import('./node.ts').then(({ joinNode }) => joinNode({ accountId, sessionId, name, officeId }))
+    return () => void joined.then((leave) => leave())
+  }, [accountId, sessionId, name, officeId])
   return null
 }

@@ -6,6 +6,7 @@ import { takeIn } from '#contract/floating'
 import { CodePicture } from '../../shared/CodePicture.tsx'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
+import { platformOrigin } from '../../shared/origin.ts'
 import { useAction } from '../../shared/query.ts'
 import { DayField } from '../field/DayField.tsx'
 import { Field, Refusal } from '../field/Field.tsx'
@@ -116,7 +117,7 @@ function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken
 /** For the wall of the service centre: whoever scans it with the phone reports in here. */
 function Poster({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const link = new URL(`/floating/arrive/${organisation.id}`, location.origin).href
+  const link = new URL(`/floating/arrive/${organisation.id}`, platformOrigin()).href
   return (
     <section className="card" aria-labelledby="poster">
       <h3 id="poster">{t('console.floating.arrive.poster')}</h3>

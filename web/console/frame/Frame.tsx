@@ -60,8 +60,8 @@ function Inside() {
         onFind={() => setFinding(true)}
         scope={reads ? { id: scope, open: treeOpen, onOpen: () => setTree({ open: !treeOpen, path }) } : undefined}
       />
-      {/* The counter goes on without a network, and says so itself. */}
-      {page !== 'counter' && <TruthLine />}
+      {/* Counter and queue go on without a network, and say so themselves. */}
+      {page !== 'counter' && page !== 'queue' && <TruthLine />}
       {reads && treeOpen && (
         <nav className="frame-tree" aria-label={t('console.tree.title')}>
           <OrganisationTree key={post.id} rootId={post.organisationId} selectedId={scope} />

@@ -8,6 +8,7 @@ import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Answer } from '../frame/Answer.tsx'
 import type { Gathering } from '../../shared/gathering.ts'
+import { platformOrigin } from '../../shared/origin.ts'
 
 /** The code changes by itself long before it runs out. */
 const freshMilliseconds = 10_000
@@ -42,7 +43,7 @@ function Code({ gathering, onHide }: { gathering: Gathering; onHide: () => void 
         <>
           <div className="code-wall" ref={wall}>
             <b>{gathering.title}</b>
-            <CodePicture text={new URL(code.url, location.origin).href} label={t('console.code.title')} />
+            <CodePicture text={new URL(code.url, platformOrigin()).href} label={t('console.code.title')} />
             <span>{t('console.code.scan')}</span>
             <span>
               {t('console.code.orType')} <b className="digits">{inHalves(code.digits)}</b>

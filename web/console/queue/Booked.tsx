@@ -24,6 +24,7 @@ export function Booked({ organisationId, act, give }: BookedProps) {
   async function come({ id, entries, said }: (typeof rows)[number]) {
     await call(takeStep, { params: { organisationId, caseId: id, entryId: newId() }, body: { step: 'came', seen: entries, answers: {} } })
     await give(said['first'] === true ? 'FIRST' : 'BOOKED')
+    await asked.refetch()
   }
   return (
     <section className="card" aria-labelledby="booked">
@@ -31,7 +32,7 @@ export function Booked({ organisationId, act, give }: BookedProps) {
         <h2 id="booked">{t('stations.queue.booked')}</h2>
         <Link href="/cases?new=appointment">{t('stations.queue.book')}</Link>
       </div>
-      <Refusal problem={asked.error} />
+      {asked.error?.code === 'OFFLINE' ? <p className="quiet">{t('stations.queue.noneBookedAway')}</p> : <Refusal problem={asked.error} />}
       {asked.data !== undefined && rows.length === 0 && <p className="quiet">{t('stations.queue.noneBooked')}</p>}
       <ul>
         {rows.map((row) => {

@@ -1,12 +1,9 @@
-/** 排队叫号: numbers are given and called with one key each; today's appointments stand beside them. */
+/** 排队叫号: numbers are given and called with one key each; today's appointments stand beside them. It goes on without a network. */
 import { useEffect, useEffectEvent, useState } from 'react'
 import { Link } from 'wouter'
-import { callActs, callTicket, getQueue, lanes, mostDesks, putTicket } from '#contract/stations'
-import { call } from '../../shared/client.ts'
+import { callActs, lanes, mostDesks } from '#contract/stations'
 import { showDay } from '../../shared/dates.ts'
-import { newId } from '../../shared/device.ts'
 import { currentLanguage, useLanguage, useT, word } from '../../shared/i18n.ts'
-import { useOperation, useWork } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import '../../shared/stations/words.ts'
 import { Choice } from '../field/Choice.tsx'
@@ -14,6 +11,7 @@ import { Refusal } from '../field/Field.tsx'
 import { useAddress } from '../frame/address.ts'
 import { Answer } from '../frame/Answer.tsx'
 import { Booked } from './Booked.tsx'
+import { useQueue } from './useQueue.ts'
 import './queue.css'
 
 type Lane = (typeof lanes)[number]
@@ -41,16 +39,13 @@ export function QueuePage() {
   const language = useLanguage()
   const address = useAddress()
   const organisationId = useSession().post?.organisationId ?? ''
-  const params = { organisationId }
   const desk = Number(desks.find((each) => each === address.get('desk')) ?? 1)
-  const asked = useOperation(getQueue, { params }, { refetchInterval: 5000 })
+  const { asked, isAlone, busy, problem, act, take, callAt } = useQueue(organisationId)
   const serving = asked.data?.called.find((one) => one.desk === desk)?.number ?? null
   const [given, setGiven] = useState<{ number: number; ahead: number }>()
-  const { run, busy, problem } = useWork((work: () => Promise<void>) => work())
-  const act = (work: () => Promise<void>) => void (busy || run(work).catch(() => {}))
-  const give = async (lane: Lane) => setGiven(await call(putTicket, { params: { ...params, ticketId: newId() }, body: { lane } }))
+  const give = async (lane: Lane) => setGiven(await take(lane))
   const callFor = async (what: Act, number = serving) => {
-    const now = (await call(callTicket, { params, body: { act: what, desk, number } })).called.find((one) => one.desk === desk)
+    const now = (await callAt({ act: what, desk, number })).called.find((one) => one.desk === desk)
     if (now !== undefined && what !== 'BACK') announce(now)
   }
   const taking = (['USUAL', 'FIRST', 'BOOKED'] as const).map((lane) => ({
@@ -89,6 +84,11 @@ export function QueuePage() {
     <Answer asked={asked}>
       {({ waiting, missed, mostAhead, days }) => (
         <div className="page queue">
+          {isAlone && (
+            <p className="note" role="status">
+              {t('stations.queue.alone')}
+            </p>
+          )}
           <section className="card" aria-labelledby="calling">
             <div className="apart">
               <h2 id="calling">{t('stations.queue.serving')}</h2>

@@ -7,6 +7,7 @@ import { answersInWords } from '../../shared/cases/said.ts'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { CodePicture } from '../../shared/CodePicture.tsx'
+import { platformOrigin } from '../../shared/origin.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { CaseForm } from '../cases/CaseForm.tsx'
 import { DayField } from '../field/DayField.tsx'
@@ -93,7 +94,7 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
 /** Printed and put beside the exhibit. */
 function Scan({ entryId }: { entryId: string }) {
   const t = useT()
-  const address = `${window.location.origin}/exhibits/${entryId}`
+  const address = `${platformOrigin()}/exhibits/${entryId}`
   const label = t('console.registers.scan', { address })
   return (
     <figure>

@@ -15,7 +15,7 @@ import { Page } from '../parts/Page.tsx'
 import { Codes } from './Codes.tsx'
 import { canShare, save, share } from './file.ts'
 import { Reader } from './Reader.tsx'
-import { keepMade, type Made, type OwnKey } from './store.ts'
+import { keepMade, type Made, type OwnKey } from '../../shared/package/store.ts'
 import { useMade, useOwnKey, useReread } from './useStore.ts'
 import './carry.css'
 

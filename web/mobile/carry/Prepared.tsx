@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
 import { useSync } from '../../shared/offline/useSync.ts'
 import { useSession } from '../../shared/session.tsx'
-import { deliverAll, prepareKey } from './prepare.ts'
+import { deliverAll, prepareKey } from '../../shared/package/prepare.ts'
 import { carriedKey } from './useStore.ts'
 
 export function Prepared() {

@@ -1,7 +1,7 @@
 /** The hand-over's own store in components; read again after each change. */
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useSession } from '../../shared/session.tsx'
-import { findKey, listCarried, listMade } from './store.ts'
+import { findKey, listCarried, listMade } from '../../shared/package/store.ts'
 
 export const carriedKey = ['carry']
 

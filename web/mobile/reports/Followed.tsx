@@ -10,6 +10,7 @@ import { CodePicture } from '../../shared/CodePicture.tsx'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useElder } from '../../shared/looks.ts'
+import { platformOrigin } from '../../shared/origin.ts'
 import { useOperation, useSending, useWork } from '../../shared/query.ts'
 import { nameOf } from '../../shared/reports/marks.ts'
 import { BeforeAfter, LastSaid, Line } from '../../shared/reports/Story.tsx'
@@ -227,7 +228,7 @@ function Keeping({ token, report, onForget }: { token: Token; report: Report; on
     await call(replaceReportSecret, { ...held, body: { secret } })
     await put({ ...token, secret, next: undefined })
   })
-  const link = `${window.location.origin}/snap/${token.id}#${token.secret}`
+  const link = `${platformOrigin()}/snap/${token.id}#${token.secret}`
   return (
     <>
       <details className="report-form" open={warning !== undefined}>

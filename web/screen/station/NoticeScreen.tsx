@@ -7,6 +7,7 @@ import { CodePicture } from '../../shared/CodePicture.tsx'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { chooseTheme } from '../../shared/looks.ts'
+import { platformOrigin } from '../../shared/origin.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 import '../../shared/stations/words.ts'
@@ -43,7 +44,7 @@ export function NoticeScreen({ stationId }: { stationId: string }) {
       <div className="stack">
         <Calls stationId={stationId} />
         <figure>
-          <CodePicture text={`${location.origin}/stations/${stationId}`} label={t('stations.screen.code')} />
+          <CodePicture text={`${platformOrigin()}/stations/${stationId}`} label={t('stations.screen.code')} />
           <figcaption>{t('stations.screen.scan')}</figcaption>
         </figure>
       </div>

@@ -10,9 +10,10 @@ export const passes = ({ code, status }: Problem): boolean => code === 'OFFLINE'
 /** An answer is waited for so long: out of range a connection can seem open for a quarter of an hour, and nothing else is sent meanwhile. */
 const answerMilliseconds = 120_000
 
-function inTime(): AbortSignal {
+/** Ends a call as one that was not answered. */
+export function inTime(milliseconds = answerMilliseconds): AbortSignal {
   const stop = new AbortController()
-  setTimeout(() => stop.abort(new DOMException('', 'TimeoutError')), answerMilliseconds)
+  setTimeout(() => stop.abort(new DOMException('', 'TimeoutError')), milliseconds)
   return stop.signal
 }
 

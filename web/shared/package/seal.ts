@@ -5,7 +5,7 @@
 import './rawDeflate.ts'
 import { CompactEncrypt, CompactSign, compactVerify, decodeProtectedHeader, importJWK, type JWK } from 'jose'
 import type { z } from 'zod'
-import { type PackageContent, packageType, type ReceiptContent, receiptType } from '#contract/packages'
+import { type PackageContent, packageType, type PackedFile, packedFileType, type ReceiptContent, receiptType } from '#contract/packages'
 
 /** The signing key of this device; the private part cannot be taken out of the browser. */
 export interface DeviceKey {
@@ -36,6 +36,21 @@ export async function seal(content: z.input<typeof PackageContent>, device: Devi
       })
       .encrypt(await importJWK(platform, 'ECDH-ES+A256KW'))
   )
+}
+
+/** A file that an act names, signed and sealed in the same way. Its name stands inside. @returns a compact JWE */
+export async function sealFile(
+  said: z.input<typeof PackedFile>,
+  file: Blob,
+  device: DeviceKey,
+  platform: JWK & { kid: string },
+): Promise<string> {
+  const signed = await new CompactSign(new Uint8Array(await file.arrayBuffer()))
+    .setProtectedHeader({ alg: 'ES256', kid: device.keyId, typ: packedFileType, ...said })
+    .sign(device.privateKey)
+  return new CompactEncrypt(new TextEncoder().encode(signed))
+    .setProtectedHeader({ alg: 'ECDH-ES+A256KW', enc: 'A256GCM', kid: platform.kid, cty: packedFileType })
+    .encrypt(await importJWK(platform, 'ECDH-ES+A256KW'))
 }
 
 /** Which package a sealed text is, as its outside says. @returns undefined when it is no package of this platform */

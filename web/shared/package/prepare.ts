@@ -3,8 +3,8 @@
  * others are delivered. So that on the day without a network everything is there.
  */
 import { getPackageKeys, putDeviceKey, putPackage } from '#contract/packages'
-import { call, Problem } from '../../shared/client.ts'
-import { passes } from '../../shared/offline/reach.ts'
+import { call, Problem } from '../client.ts'
+import { passes } from '../offline/reach.ts'
 import { type Carried, findKey, keepCarried, keepKey, listCarried, type OwnKey } from './store.ts'
 
 async function ownKey(sessionId: string): Promise<OwnKey> {

@@ -1,0 +1,46 @@
+/** `npm start -- --station`: a station node (docs/adr/0031). It has no database and builds no pages, and may be switched off at any moment. */
+import { X509Certificate } from 'node:crypto'
+import { once } from 'node:events'
+import { createSecureServer } from 'node:http2'
+import { resolve } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { carry } from './carry.ts'
+import { certificateIn } from './certificate.ts'
+import { Desks } from './desks.ts'
+import { Disk } from './disk.ts'
+import { Line } from './line.ts'
+import { serving } from './serve.ts'
+import { readSettings } from './settings.ts'
+
+const roundMilliseconds = 2000
+
+async function run(): Promise<never> {
+  const { platform, own, host, folder } = readSettings(process.env)
+  const [disk, line] = [new Disk(folder), new Line(platform)]
+  const desks = new Desks(disk, line)
+  const { cert, key, file } = certificateIn(folder, own.hostname)
+  const port = Number(own.port || 443)
+  // Over HTTP/1 a browser has six connections, and six calls that hang on a dead line would keep it from the queue.
+  const server = createSecureServer({ cert, key, allowHTTP1: true }, serving(own.origin, disk, line, desks))
+  await once(server.listen(port, host), 'listening').catch((error: Error) => {
+    throw new Error(
+      `端口 ${port} 用不了：站点主机可能已在运行，或请在 PUBLIC_URL 里换一个端口。\n` +
+        `Port ${port} cannot be used: the node may be running already, or choose another in PUBLIC_URL. (${error.message})`,
+    )
+  })
+  console.log(`站点主机已就绪 / the station node is ready: ${own.origin}/console`)
+  console.log(`每台电脑先安装这张证书 / first install this certificate on each computer: ${resolve(file)}`)
+  console.log(`  SHA-256 ${new X509Certificate(cert).fingerprint256}`)
+  for (let said = ''; ; await pause(roundMilliseconds)) {
+    await carry(disk, line, desks).catch((error: unknown) => console.error(error))
+    const count = disk.state.parcels.filter(({ stands }) => stands === 'waiting').length
+    const state = line.trouble === undefined ? '已连上 / reached' : `连不上 / not reached (${line.trouble})`
+    const now = `${platform.origin} ${state} · ${count} 项待送出 / waiting`
+    if (now !== said) console.log((said = now))
+  }
+}
+
+run().catch((error: unknown) => {
+  console.error((error as Error).message)
+  process.exit(1)
+})

@@ -1,0 +1,172 @@
+/** What a node does with a request: the queue and the parcels it answers itself, everything else it passes on. */
+import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
+import { buffer } from 'node:stream/consumers'
+import { isDeepStrictEqual } from 'node:util'
+import { signOut } from '#contract/identity'
+import { listParcels, nodeHeader, putParcel, removeParcel } from '#contract/node'
+import { type BodyOf, type Operation, type ParamsOf, placeOf, type ReturnsOf } from '#contract/operation'
+import { allTaken, callsOf, type Queue, withCall, withCopy, withTicket } from '#contract/queue'
+import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/stations'
+import { type Desks, ownerOf, sessionOf } from './desks.ts'
+import type { Disk } from './disk.ts'
+import type { Line, Session } from './line.ts'
+
+/** What may wait at once: weeks of a busy station with its scans. */
+const most = { parcels: 10_000, bytes: 4 * 1024 ** 3 }
+
+const done = { done: true } as const
+
+class Refusal extends Error {
+  readonly status: number
+  readonly body: object
+
+  constructor(status: number, code: string, { zh, en }: { zh: string; en: string }, fields: { path: string; message: string }[] = []) {
+    super(code)
+    this.status = status
+    this.body = { status, code, title: `${zh} / ${en}`, fields }
+  }
+}
+
+const invalid = (fields: { path: string; message: string }[]) =>
+  new Refusal(400, 'INVALID', { zh: '送来的内容不对', en: 'What was sent is not right' }, fields)
+const full = () =>
+  new Refusal(507, 'STORAGE_FULL', { zh: '站点主机存不下了，请清理它的硬盘', en: 'The station node has no room; free its disk' })
+const unknown = () =>
+  new Refusal(503, 'OFFLINE', {
+    zh: '连不上平台，站点主机还不认识这次登录，请等网络恢复',
+    en: 'The platform is not reached, and the node does not know this sign-in yet; wait for the line',
+  })
+const unexpected = () =>
+  new Refusal(500, 'UNEXPECTED', { zh: '站点主机出错了，请看它的窗口', en: 'The station node failed; see what it printed' })
+const wrongOrigin = () => new Refusal(403, 'WRONG_ORIGIN', { zh: '请从站点主机的网址打开', en: 'Open this at the address of the node' })
+
+interface Call<O> {
+  officeId: string
+  params: ParamsOf<O>
+  body: BodyOf<O>
+  queue: Queue
+  session: Session
+}
+
+interface Own {
+  operation: Operation
+  work: (call: Omit<Call<Operation>, 'body'> & { body: unknown }) => unknown
+}
+
+const own = <O extends Operation>(operation: O, work: (call: Call<O>) => ReturnsOf<O>) => ({ operation, work }) as unknown as Own
+
+function answered(disk: Disk, line: Line, desks: Desks): Own[] {
+  const keep = (officeId: string, queue: Queue) => {
+    desks.keepQueue(officeId, queue)
+    return queue
+  }
+  return [
+    own(getQueue, ({ queue }) => queue),
+    own(putQueue, ({ officeId, queue, body }) => keep(officeId, withCopy(queue, body))),
+    own(callTicket, ({ officeId, queue, body }) => keep(officeId, withCall(queue, body))),
+    own(putTicket, ({ officeId, queue, params, body }) => {
+      const taken = withTicket(queue, params.ticketId, body.lane)
+      if (taken === undefined) throw new Refusal(409, 'WRONG_STATE', allTaken)
+      keep(officeId, taken[0])
+      return taken[1]
+    }),
+    own(listParcels, ({ officeId }) => ({
+      reached: line.isUp,
+      items: disk.state.parcels.flatMap(({ id, note, stands, officeId: of }) => (of === officeId ? { id, note, stands } : [])),
+    })),
+    own(putParcel, ({ officeId, session, params: { parcelId: id }, body: { packageId, sealed, note } }) => {
+      const { parcels } = disk.state
+      if (parcels.some((one) => one.id === id)) return done
+      const bytes = parcels.reduce((sum, one) => sum + (one.stands === 'waiting' ? one.bytes : 0), sealed.length)
+      if (parcels.length >= most.parcels || bytes > most.bytes) throw full()
+      disk.keepParcel(
+        { id, officeId, owner: ownerOf(session), packageId, note, stands: 'waiting', bytes: sealed.length, since: Date.now() },
+        sealed,
+      )
+      return done
+    }),
+    own(removeParcel, ({ officeId, params }) => {
+      disk.keep({
+        parcels: disk.state.parcels.filter((one) => !(one.id === params.parcelId && one.officeId === officeId && one.stands === 'refused')),
+      })
+      return done
+    }),
+  ]
+}
+
+/** The parameters of the address, if the request is a call of this operation. */
+function paramsOf(operation: Operation, { method, url }: Http2ServerRequest): Record<string, string> | undefined {
+  const found = new RegExp(`^${placeOf(operation).replaceAll(/:(\w+)/g, '(?<$1>[^/?]+)')}(\\?|$)`).exec(url)
+  return method === operation.method && found !== null ? { ...found.groups } : undefined
+}
+
+function judged(part: 'params' | 'body', schema: Operation['body'], value: unknown): unknown {
+  const read = schema?.safeParse(value)
+  if (read?.success === false)
+    throw invalid(read.error.issues.slice(0, 10).map(({ path, message }) => ({ path: [part, ...path].join('.'), message })))
+  return read?.data
+}
+
+async function bodyOf({ body, bodyLimit = 256 * 1024 }: Operation, request: Http2ServerRequest): Promise<unknown> {
+  if (body === undefined) return undefined
+  const wrong = invalid([
+    { path: 'body', message: `需要 ${bodyLimit} 字节以内的 JSON / must be JSON of a stated length, at most ${bodyLimit} bytes` },
+  ])
+  if (!(Number(request.headers['content-length']) <= bodyLimit)) throw wrong
+  const sent = await buffer(request)
+    .then((bytes) => JSON.parse(bytes.toString()) as unknown)
+    .catch(() => Promise.reject(wrong))
+  return judged('body', body, sent)
+}
+
+function send(response: Http2ServerResponse, status: number, body: unknown): void {
+  const type = status < 400 ? 'application/json' : 'application/problem+json'
+  const headers = { 'content-type': `${type}; charset=utf-8`, 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' }
+  response.writeHead(status, { ...headers, [nodeHeader]: 'yes' }).end(JSON.stringify(body))
+}
+
+/** @param origin the node's own: only its pages may write, and the platform is told that they are the platform's */
+export function serving(origin: string, disk: Disk, line: Line, desks: Desks) {
+  const all = answered(disk, line, desks)
+
+  async function answer({ operation, work }: Own, request: Http2ServerRequest, response: Http2ServerResponse): Promise<void> {
+    const params = judged('params', operation.params, paramsOf(operation, request)) as { organisationId: string }
+    const [officeId, session] = [params.organisationId, sessionOf(request)]
+    const verdict = await desks.admit(session, officeId)
+    if ('refusal' in verdict) {
+      if (verdict.refusal === undefined) throw unknown()
+      return send(response, verdict.refusal.status, verdict.refusal.body)
+    }
+    const body = await bodyOf(operation, request)
+    // Read anew: another desk may have called while the body came.
+    const latest = () => desks.findQueue(officeId) ?? verdict.queue
+    send(response, 200, work({ officeId, params, body, queue: latest(), session }))
+    // The platform has a copy, for residents' phones. One that is lost on the way is made good at the next request.
+    if (verdict.theirs !== undefined && !isDeepStrictEqual(verdict.theirs.today, latest().today))
+      await line.ask(putQueue, session, { params, body: latest().today })
+  }
+
+  async function serve(request: Http2ServerRequest, response: Http2ServerResponse): Promise<void> {
+    if (!/^\/[!-~]*$/.test(request.url) || (request.headers.origin ?? origin) !== origin) throw wrongOrigin()
+    const found = all.find(({ operation }) => paramsOf(operation, request) !== undefined)
+    if (found !== undefined) return answer(found, request, response)
+    const queue = desks.findQueue(paramsOf(getCalls, request)?.['stationId'] ?? '')
+    if (queue !== undefined) return send(response, 200, callsOf(queue))
+    if (paramsOf(signOut, request) !== undefined)
+      response.on('finish', () => {
+        try {
+          if (response.headersSent && response.statusCode === 200) desks.forget(sessionOf(request))
+        } catch (error) {
+          console.error(error)
+        }
+      })
+    line.pass(request, response)
+  }
+
+  return (request: Http2ServerRequest, response: Http2ServerResponse): void =>
+    void serve(request, response).catch((error: unknown) => {
+      if (!(error instanceof Refusal)) console.error(error)
+      const { status, body } = error instanceof Refusal ? error : 'syscall' in (error as Error) ? full() : unexpected()
+      if (!response.headersSent) send(response, status, body)
+    })
+}

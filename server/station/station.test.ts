@@ -1,0 +1,294 @@
+/**
+ * A station node as `npm start -- --station` runs it, between two clerks and the real platform, on a line that is cut (docs/adr/0031).
+ * Seen to fail: with a parcel kept in memory alone, with everybody let in while the line is down, with the origin not looked at, and without the copy of the queue.
+ */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import type { IncomingMessage } from 'node:http'
+import { request } from 'node:https'
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
+import { join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { fileURLToPath } from 'node:url'
+import { exportJWK, generateKeyPair } from 'jose'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getCase, listCases, openCase, takeStep } from '#contract/cases'
+import { getCounterKey } from '#contract/counter'
+import { getFile } from '#contract/files'
+import { me, revokeSession, signOut } from '#contract/identity'
+import { listParcels, putParcel, removeParcel } from '#contract/node'
+import type { Operation } from '#contract/operation'
+import { getPackageKeys, putDeviceKey, putPackage, putPackedFile } from '#contract/packages'
+import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/stations'
+import { putAct } from '#contract/sync'
+import { openTestHouse, type OpenTestHouse, type Person } from '#house'
+import type { House } from '#platform'
+import { type Keys, parcelsOf, readNote } from '../../web/console/counter/parcels.ts'
+import { openingOf, stepOf } from '../../web/console/counter/taking.ts'
+import { actFor, Sights } from '../../web/shared/offline/act.ts'
+import type { Waiting } from '../../web/shared/offline/exchange.ts'
+import { sealFile } from '../../web/shared/package/seal.ts'
+import { somebody, subsidy } from '../test/counterHistory.ts'
+import { deskAt, fillOffices } from '../test/offices.ts'
+import type { State } from './disk.ts'
+
+const [town, village] = ['532530102000', '532530102201']
+const home = fileURLToPath(new URL('../..', import.meta.url))
+const scan = Buffer.from(`%PDF-1.4 ${'a page of her papers '.repeat(20_000)}`)
+
+let place: OpenTestHouse
+let params: { organisationId: string }
+/** As they reach the platform directly; `.on(atNode)` through the node. */
+let [luo, pan, elsewhere] = [] as unknown as [Person, Person, Person]
+let keys: Keys
+let node: ChildProcess
+let origin: string
+let folder: string
+
+/** The line: a real connection that is passed on, refused, or left without an answer. */
+let line: 'up' | 'cut' | 'silent' = 'up'
+let wire: Server
+const sockets = new Set<Socket>()
+
+function setLine(to: typeof line): void {
+  line = to
+  for (const socket of sockets) socket.destroy()
+}
+
+const portOf = (server: Pick<Server, 'address'>) => (server.address() as AddressInfo).port
+
+async function startNode(): Promise<void> {
+  const env = {
+    ...process.env,
+    PLATFORM_URL: `http://127.0.0.1:${portOf(wire)}`,
+    PUBLIC_URL: origin,
+    HOST: '127.0.0.1',
+    DATA_DIR: folder,
+  }
+  const child = spawn(process.execPath, ['server/station/main.ts'], { cwd: home, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  node = child
+  await once(child.stdout, 'data')
+}
+
+async function killNode(): Promise<void> {
+  node.kill('SIGKILL')
+  await once(node, 'exit')
+}
+
+/** Trusting the node's certificate and no other. */
+async function send(method: string, path: string, headers: object, body?: Buffer) {
+  const asking = request(origin, {
+    method,
+    path,
+    headers: { origin, ...headers },
+    ca: readFileSync(join(folder, 'station.crt')),
+    agent: false,
+  })
+  const [answer] = (await once(asking.end(body), 'response')) as [IncomingMessage]
+  const rawPayload = await buffer(answer)
+  return { statusCode: answer.statusCode, headers: answer.headers, rawPayload, json: () => JSON.parse(rawPayload.toString()) as unknown }
+}
+
+const atNode = {
+  inject: ({ method, url, headers, payload }: { method: string; url: string; headers: object; payload?: object }) =>
+    payload === undefined
+      ? send(method, url, headers)
+      : send(method, url, { ...headers, 'content-type': 'application/json' }, Buffer.from(JSON.stringify(payload))),
+} as unknown as House['app']
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  const desk = await deskAt(place, '罗小琴', town)
+  luo = desk.person
+  pan = (await deskAt(place, '盘小梅', town)).person
+  elsewhere = (await deskAt(place, '李外乡', '532301000000')).person
+  params = { organisationId: desk.organisationId }
+  await place.house.app.listen({ port: 0, host: '127.0.0.1' })
+  wire = createServer((near) => {
+    const far = line === 'up' ? connect(portOf(place.house.app.server), '127.0.0.1') : undefined
+    for (const socket of far === undefined ? [near] : [near, far]) sockets.add(socket.on('error', () => {}))
+    if (far !== undefined) near.pipe(far).pipe(near)
+    if (line === 'cut') near.destroy()
+  })
+  const free = createServer()
+  for (const server of [wire, free]) await once(server.listen(0, '127.0.0.1'), 'listening')
+  origin = `https://127.0.0.1:${portOf(free)}`
+  await once(free.close(), 'close')
+  folder = join(place.dataDir, 'station')
+  await startNode()
+  const { publicKey, privateKey } = await generateKeyPair('ES256')
+  const { x = '', y = '' } = await exportJWK(publicKey)
+  const { keyId } = await luo.on(atNode).call(putDeviceKey, { body: { kty: 'EC', crv: 'P-256', x, y } })
+  const [{ seal }, { key }] = await Promise.all([luo.on(atNode).call(getPackageKeys), luo.on(atNode).call(getCounterKey, { params })])
+  keys = { accountId: luo.accountId, device: { keyId, privateKey }, platform: seal, counter: key }
+})
+
+afterAll(async () => {
+  await killNode()
+  setLine('cut')
+  wire.close()
+  await place.close()
+})
+
+const statusOf = async (person: Person, operation: Operation = getQueue) => (await person.on(atNode).ask(operation, { params })).status
+const take = async (person: Person, lane: 'USUAL' | 'FIRST', ticketId = randomUUID()) =>
+  (await person.on(atNode).call(putTicket, { params: { ...params, ticketId }, body: { lane } })).number
+
+test('started without the platform’s address it says what is missing', () => {
+  const env = { ...process.env, PLATFORM_URL: '', PUBLIC_URL: 'http://192.168.1.5:8443' }
+  const { status, stderr } = spawnSync(process.execPath, ['start.mjs', '--station'], { cwd: home, env, encoding: 'utf8' })
+  expect(status).toBe(1)
+  expect(stderr).toMatch(/PLATFORM_URL: .*address of the platform.*\n.*PUBLIC_URL: .*https/)
+})
+
+test('it lets in whom the platform lets in, from its own pages, and leads nowhere else', async () => {
+  const [gone, leaving, late] = [
+    await deskAt(place, '被撤销', town),
+    await deskAt(place, '下班了', town),
+    await deskAt(place, '来晚了', town),
+  ]
+  const everybody = [luo, pan, gone.person, leaving.person, elsewhere, place.stranger]
+  expect(await Promise.all(everybody.map((person) => statusOf(person)))).toEqual([200, 200, 200, 200, 404, 401])
+  await gone.person.call(revokeSession, { params: { sessionId: (await gone.person.call(me)).sessionId } })
+  expect(await statusOf(gone.person)).toBe(401)
+  await leaving.person.on(atNode).call(signOut)
+  expect((await send('POST', '/api/sign-out', { ...pan.headers, origin: 'https://evil.example' })).statusCode).toBe(403)
+  expect((await send('GET', 'http://evil.example/api/me', pan.headers)).statusCode).toBe(403)
+  expect((await send('GET', '/api/me', { ...pan.headers, host: '127.0.0.1:1' })).json()).toMatchObject({ name: '盘小梅' })
+  const wrong = await pan
+    .on(atNode)
+    .refusal(putParcel, { params: { ...params, parcelId: '../state.json' }, body: { packageId: null, sealed: 'x', note: null } })
+  expect(wrong.fields).toMatchObject([{ path: 'params.parcelId' }])
+
+  setLine('cut')
+  const without = await Promise.all([...everybody, late.person].map((person) => statusOf(person, listParcels)))
+  expect(without).toEqual([200, 200, 503, 503, 503, 503, 503])
+  await expect(pan.on(atNode).ask(me)).rejects.toThrow('socket hang up')
+  expect((await send('GET', '/console', {})).rawPayload.toString()).toContain('连不上平台')
+  setLine('up')
+})
+
+test('two desks share one queue through a silent line and a power cut, and the platform gets it back', async () => {
+  await luo.call(putTicket, { params: { ...params, ticketId: randomUUID() }, body: { lane: 'USUAL' } })
+  const calls = { params: { stationId: params.organisationId } }
+  await expect.poll(async () => (await luo.on(atNode).call(getQueue, { params })).today.taken).toBe(1)
+  setLine('silent')
+  const id = randomUUID()
+  expect((await Promise.all([take(luo, 'USUAL', id), take(pan, 'USUAL')])).toSorted((a, b) => a - b)).toEqual([2, 3])
+  setLine('cut')
+  expect(await take(pan, 'FIRST')).toBe(4)
+  await killNode()
+  await startNode()
+  expect(await take(luo, 'USUAL', id)).toBeLessThan(4)
+  await luo.on(atNode).call(callTicket, { params, body: { act: 'NEXT', desk: 1, number: null } })
+  const { today } = await pan.on(atNode).call(callTicket, { params, body: { act: 'NEXT', desk: 2, number: null } })
+  const screen = await place.stranger.on(atNode).call(getCalls, calls)
+  expect(screen).toMatchObject({ called: [{ number: 4 }, { number: 1 }], waiting: [2, 3] })
+  setLine('up')
+  await expect.poll(() => statusOf(pan).then(() => place.stranger.call(getCalls, calls))).toEqual(screen)
+  // A copy that has given fewer numbers is not taken, and one that is no queue is named.
+  expect((await luo.call(putQueue, { params, body: { ...today, taken: 1, tickets: [] } })).today).toEqual(today)
+  const twice = await luo.refusal(putQueue, { params, body: { ...today, tickets: [...today.tickets, ...today.tickets] } })
+  expect(twice.fields).toMatchObject([{ path: 'body.tickets' }])
+})
+
+let seq = 0
+const written = (operation: Operation, input: object): Waiting => ({
+  ...actFor(operation, input, { postId: luo.postId, sights: new Sights() }),
+  seq: (seq += 1),
+})
+
+test('what a clerk gave it arrives once with its scan, though her computer is broken and the node was killed; its disk tells nothing', async () => {
+  const [granny, farmer, fileId] = [somebody(), somebody(), randomUUID()]
+  const answers = {
+    applicant: granny,
+    account: '6230000000001234',
+    delivery: 'ELECTRONIC',
+    scans: [{ fileId, name: '户口簿.pdf', mediaType: 'application/pdf' }],
+  }
+  const application = { procedure: 'service.old-age-allowance', version: 1, areaCode: village, answers }
+  const first = await openingOf(undefined, params.organisationId, application)
+  const second = await openingOf(undefined, params.organisationId, subsidy(farmer, village))
+  const refused = await openingOf(undefined, params.organisationId, subsidy({ ...somebody(), identityNumber: '1' }, village))
+  const acts = [
+    written(openCase, first),
+    written(takeStep, stepOf(first, 'accept', {})),
+    written(openCase, refused),
+    written(openCase, second),
+  ]
+  setLine('cut')
+  const given = []
+  for (const act of acts) {
+    const note = { caseId: act.params['caseId'] ?? '', by: '罗小琴', at: act.deviceAt, name: granny.name }
+    for await (const [parcelId, body] of parcelsOf(act, note, keys, () => Promise.resolve(new Blob([scan])))) {
+      for (const _ of ['sent', 'and again']) await luo.on(atNode).call(putParcel, { params: { ...params, parcelId }, body })
+      given.push(body)
+    }
+  }
+  await killNode()
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
+  const text = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8')).join('.')
+  const decoded = text.split(/[^\w-]+/).map((part) => Buffer.from(part, 'base64url').toString())
+  const token = luo.headers['cookie']?.split('=')[1] ?? ''
+  const secrets = [granny.name, granny.identityNumber, '罗小琴', '户口簿', 'her papers', token, keys.counter]
+  expect(secrets.filter((secret) => [text, ...decoded].some((part) => part.includes(secret)))).toEqual([])
+
+  await startNode()
+  const held = async () => (await pan.on(atNode).call(listParcels, { params })).items
+  const remove = (parcelId = '') => pan.on(atNode).call(removeParcel, { params: { ...params, parcelId } })
+  await remove(acts[0]?.id)
+  const note = (await held())[1]?.note
+  expect(await readNote(note ?? '', (await pan.call(getCounterKey, { params })).key)).toMatchObject({ name: granny.name, by: '罗小琴' })
+  const ofVillage = await deskAt(place, '盘代办', village)
+  const { key } = await ofVillage.person.call(getCounterKey, { params: { organisationId: ofVillage.organisationId } })
+  expect(await readNote(note ?? '', key)).toBeUndefined()
+
+  // The last one has been carried to town meanwhile.
+  const { packageId = null, sealed = '' } = given.at(-1) ?? {}
+  await elsewhere.call(putPackage, { params: { packageId: packageId ?? '' }, body: { sealed } })
+  setLine('up')
+  await expect.poll(async () => (await held()).every(({ stands }) => stands !== 'waiting')).toBe(true)
+  expect((await held()).map(({ stands }) => stands)).toEqual(['arrived', 'arrived', 'arrived', 'refused', 'arrived'])
+  await remove(acts[2]?.id)
+  expect(await held()).toHaveLength(4)
+  await expect.poll(() => readdirSync(join(folder, 'sealed'))).toEqual([])
+
+  // Her computer is mended, and sends all of it itself.
+  for (const { id, ...body } of acts)
+    expect(await luo.on(atNode).call(putAct, { params: { actId: id }, body })).toMatchObject({ repeated: true })
+  const { items } = await pan.call(listCases, { params, query: { view: 'all' } })
+  expect(items.map(({ id }) => id).toSorted()).toEqual([first.params.caseId, second.params.caseId].toSorted())
+  expect((await pan.call(getCase, { params: first.params })).entries.map(({ step }) => step)).toEqual(['open', 'accept'])
+  expect(scan.equals((await luo.ask(getFile, { params: { fileId } })).body as Buffer)).toBe(true)
+  expect((await pan.ask(getFile, { params: { fileId } })).status).toBe(404)
+})
+
+test('a packed file counts under its own id, signed by a device that is still signed in', async () => {
+  const fileId = randomUUID()
+  const packed = async (device: Keys['device']) =>
+    Buffer.from(await sealFile({ fileId, name: 'a.pdf' }, new Blob([scan]), device, keys.platform))
+  const refusal = async (body: Buffer, id = fileId) => (await pan.refusal(putPackedFile, { params: { fileId: id }, body })).code
+  const { privateKey } = await generateKeyPair('ES256')
+  expect(await refusal(await packed({ ...keys.device, privateKey }))).toBe('PACKAGE_KEY_UNKNOWN')
+  expect(await refusal(await packed(keys.device), randomUUID())).toBe('INVALID')
+  await luo.call(signOut)
+  expect(await refusal(await packed(keys.device))).toBe('PACKAGE_SESSION_ENDED')
+})
+
+test('after three days without a line the queue begins anew; after fifteen nobody is let in on the last word of the platform', async () => {
+  setLine('cut')
+  const later = async (days: number) => {
+    await killNode()
+    const file = join(folder, 'state.json')
+    const state = JSON.parse(readFileSync(file, 'utf8')) as State
+    writeFileSync(file, JSON.stringify({ ...state, offsetMs: state.offsetMs + days * 86_400_000 }))
+    await startNode()
+  }
+  await later(3)
+  expect(await take(pan, 'USUAL')).toBe(1)
+  await later(12)
+  expect(await statusOf(pan)).toBe(503)
+})
