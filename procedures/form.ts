@@ -3,7 +3,7 @@ import { checkIdentityNumber, isDay, type Sentence } from '#rules'
 import { type Carried, holds, run } from './carried.ts'
 import { encloses, isOutline, metresBetween, isSpot, mostCorners } from './ground.ts'
 import { consistsOf, isPerson } from './person.ts'
-import type { Attached, Chosen, Field, Form, Member, Person, Procedure } from './procedure.ts'
+import { type Attached, type Chosen, type Field, type Form, type Member, type Person, type Procedure, say } from './procedure.ts'
 
 export type Answers = Readonly<Record<string, unknown>>
 
@@ -86,8 +86,6 @@ export const isEmpty = (value: unknown): boolean =>
   value === null ||
   (typeof value === 'string' && value.trim() === '') ||
   (Array.isArray(value) && value.length === 0)
-
-const say = (zh: string, en: string): Sentence => ({ zh, en })
 
 /** Who answers when. Without `today` only the answers themselves are judged. */
 interface Answering {

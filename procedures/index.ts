@@ -67,6 +67,7 @@ export {
   type Step,
   waysOf,
 } from './procedure.ts'
+export { type Findable, findable, findAmong } from './search.ts'
 export { boundariesIn } from './geojson.ts'
 export {
   degreeMetres,

@@ -6,7 +6,7 @@ import type { Sentence } from '#rules'
 import { type Carried, holds } from './carried.ts'
 import { type Due, dueAfter, isExact, momentAfter, type Stop, type Time, timeInWords, timeOf, units } from './clock.ts'
 import { type Answers, isChosen, isEmpty, latestOf } from './form.ts'
-import { list, type Procedure, type Step, type Within } from './procedure.ts'
+import { list, type Procedure, say, type Step, type Within } from './procedure.ts'
 
 /** One step that was taken. The first is the opening, `open`. */
 export interface Entry {
@@ -76,8 +76,6 @@ function cameInto(entries: readonly Entry[], state: string): string | undefined 
   return entries.findLast((entry, i) => entry.state === state && entries[i - 1]?.state !== state)?.on
 }
 
-const refused = (zh: string, en: string): Sentence => ({ zh, en })
-
 const openedOn = ({ entries }: Life): string => entries[0]?.on ?? ''
 
 const time = (reference: Within, life: Life): Time => timeOf(reference, { on: openedOn(life), at: life.at })
@@ -86,55 +84,51 @@ const time = (reference: Within, life: Life): Time => timeOf(reference, { on: op
 export function refusalOf(procedure: Defined, life: Life, { step: name, side, who, on, at: now }: Act): Sentence | undefined {
   const step = procedure.steps[name]
   const { entries, answers, at } = life
-  if (step === undefined) return refused('没有这一步。', 'There is no such step.')
+  if (step === undefined) return say('没有这一步。', 'There is no such step.')
   const pace = paceOf(procedure, life, side)
   const isDone = pace !== undefined && !isJoint(procedure, pace.state)
   const here = pace === undefined || isDone ? stateOf(life) : pace.state
   if (step.each === true && pace?.since.slice(1).some((entry) => entry.step === name && entry.side === side) === true)
-    return refused('本部门已经办过这一步，正在等其他部门。', 'Your office has taken this step; the others have not.')
-  if (isDone && step.to !== 'same')
-    return refused('本部门已经办完，正在等其他部门。', 'Your office has done its part; the others have not.')
+    return say('本部门已经办过这一步，正在等其他部门。', 'Your office has taken this step; the others have not.')
+  if (isDone && step.to !== 'same') return say('本部门已经办完，正在等其他部门。', 'Your office has done its part; the others have not.')
   if (!list(step.from).includes(here)) {
     const words = procedure.states[here]?.words
-    return refused(`办件现在是“${words?.zh}”，不能办这一步。`, `The case stands at “${words?.en}”, where this step is not taken.`)
+    return say(`办件现在是“${words?.zh}”，不能办这一步。`, `The case stands at “${words?.en}”, where this step is not taken.`)
   }
-  if (!list(step.by).includes(side)) return refused('这一步由别的部门办理。', 'This step is for another office.')
+  if (!list(step.by).includes(side)) return say('这一步由别的部门办理。', 'This step is for another office.')
   if ((step.each ?? step.leaves) === true && !isThere(procedure, side, life))
-    return refused('本单位已经说过去不了，再派到时才能办。', 'Your office said that it cannot; it may once it is called again.')
+    return say('本单位已经说过去不了，再派到时才能办。', 'Your office said that it cannot; it may once it is called again.')
   if (step.each === true && who !== '' && pace?.since.some((entry) => entry.step === name && entry.who === who) === true)
-    return refused('您已经代表另一个部门办过，这一步须由另一个人办理。', 'You have spoken for another office; this takes another person.')
+    return say('您已经代表另一个部门办过，这一步须由另一个人办理。', 'You have spoken for another office; this takes another person.')
   const taken = entries.filter((entry) => entry.step === name)
   if (step.most !== undefined && taken.length >= step.most)
-    return refused(`“${step.words.zh}”最多${step.most}次，已经用完。`, `“${step.words.en}” may be done ${step.most} times, and has been.`)
+    return say(`“${step.words.zh}”最多${step.most}次，已经用完。`, `“${step.words.en}” may be done ${step.most} times, and has been.`)
   if (!hasCome(step, life)) {
     const words = procedure.steps[step.notBefore?.after ?? '']?.words
-    return refused(`先办“${words?.zh}”，才能办这一步。`, `“${words?.en}” comes first.`)
+    return say(`先办“${words?.zh}”，才能办这一步。`, `“${words?.en}” comes first.`)
   }
   if (step.notBefore?.time !== undefined) {
     const { after: earlier, time: wait } = step.notBefore
     const before = entries.findLast((entry) => entry.step === earlier)
     const from = before === undefined ? undefined : dueAfter(before.on, time(wait, life), [], at)?.day
-    if (from === undefined || on < from) return refused(`最早${from ?? ''}才能办这一步。`, `Not before ${from ?? 'the step it waits for'}.`)
+    if (from === undefined || on < from) return say(`最早${from ?? ''}才能办这一步。`, `Not before ${from ?? 'the step it waits for'}.`)
   }
   const came = sinceHere(life)[0]?.at
   if (step.onlyWithin !== undefined && came && now !== undefined) {
     const given = time(step.onlyWithin, life)
     const { zh, en } = timeInWords(given)
     if (new Date(now) > momentAfter(came, given, at))
-      return refused(
-        `“${step.words.zh}”要在收到后${zh}内提出，已经过了。`,
-        `“${step.words.en}” is said within ${en}, and they have passed.`,
-      )
+      return say(`“${step.words.zh}”要在收到后${zh}内提出，已经过了。`, `“${step.words.en}” is said within ${en}, and they have passed.`)
   }
   if (step.notWhoDid !== undefined && who !== '' && entries.some((entry) => step.notWhoDid?.includes(entry.step) && entry.who === who))
-    return refused('您办过前面的步骤，这一步须由另一个人办理。', 'You took an earlier step; this one takes another person.')
+    return say('您办过前面的步骤，这一步须由另一个人办理。', 'You took an earlier step; this one takes another person.')
   if (who !== '' && entries.some((entry) => procedure.steps[entry.step]?.recuses === true && entry.who === who))
-    return refused('您已经回避，这个办件由另一个人办理。', 'You have stood aside; another person handles this case.')
+    return say('您已经回避，这个办件由另一个人办理。', 'You have stood aside; another person handles this case.')
   if (step.onlyWhoOpened === true && who !== '' && entries[0]?.who !== who)
-    return refused('这一步只有提出的人自己能办。', 'Only whoever asked takes this step.')
+    return say('这一步只有提出的人自己能办。', 'Only whoever asked takes this step.')
   const conditions = [owedSince(step, life) === undefined ? step.when : undefined, step.whenBy?.[side]]
   if (conditions.some((condition) => condition !== undefined && !holds(condition, answers)))
-    return refused(`按现有情况不能“${step.words.zh}”。`, `“${step.words.en}” is not possible as things stand.`)
+    return say(`按现有情况不能“${step.words.zh}”。`, `“${step.words.en}” is not possible as things stand.`)
   return undefined
 }
 

@@ -5,6 +5,8 @@
 import type { Permission } from '#contract/roles'
 import type { Sentence } from '#rules'
 
+export const say = (zh: string, en: string): Sentence => ({ zh, en })
+
 /** CEL, checked against the forms (conditions.ts). */
 export type Condition = string
 

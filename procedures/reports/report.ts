@@ -2,10 +2,9 @@
  * 随手拍: the county's centre gives a report to a unit, the unit sees to it, and whoever reported it has the last word. A unit may say once that it is not
  * theirs, and whose it is; the third time the party committee decides. Source: GB/T 30428; 北京市接诉即办工作条例 12, 14, 17, 23.
  */
-import { type Form, procedure } from '../procedure.ts'
+import { type Form, procedure, say } from '../procedure.ts'
 import { categories, ownerships, timeUnits, units } from './catalogue.ts'
 
-const say = (zh: string, en: string) => ({ zh, en })
 const options = Object.fromEntries(categories.map(({ code, words }) => [code, words]))
 const toFind = say('办理的人好找到它。', 'So that whoever comes finds it.')
 

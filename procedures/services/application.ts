@@ -1,9 +1,7 @@
 /** How anything of the catalogue is applied for and received, one item or several together: the form, and what may happen before it is accepted. */
 import type { Sentence } from '#rules'
-import type { Field, Form, State, Step } from '../procedure.ts'
+import { type Field, type Form, say, type State, type Step } from '../procedure.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
-
-export const say = (zh: string, en: string): Sentence => ({ zh, en })
 
 /** 《社会救助暂行办法》第十一条. Titles of laws are not translated. */
 export function cited(basis: string): Sentence {

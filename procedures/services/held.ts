@@ -5,8 +5,7 @@
 import { dayOf } from '#rules'
 import type { Carried } from '../carried.ts'
 import { compile } from '../conditions.ts'
-import type { Procedure } from '../procedure.ts'
-import { say } from './application.ts'
+import { type Procedure, say } from '../procedure.ts'
 import { examplesOf } from './catalogue/examples.ts'
 import { writtenItems } from './catalogue/index.ts'
 import type { Item, Written } from './item.ts'
@@ -27,6 +26,9 @@ const shippedItems = (): ReadonlyMap<string, Item> =>
 
 let later = new Map<string, Item[]>()
 const made = new Map<string, Procedure<Carried>>()
+/** Of the few days that were asked for last. */
+const onDays = new Map<string, readonly Item[]>()
+const mostDays = 4
 
 /** Takes the place of all that were held before. @param versions every one that was published */
 export function holdItems(versions: readonly Item[]): void {
@@ -35,6 +37,7 @@ export function holdItems(versions: readonly Item[]): void {
     ({ code }) => code,
   )
   made.clear()
+  onDays.clear()
 }
 
 /** The first one first; empty for a code that no item has. */
@@ -44,9 +47,15 @@ export const versionsOf = (itemCode: string): Item[] => [...[shippedItems().get(
 const chosen = <One extends Pick<Item, 'version' | 'from'>>(versions: readonly One[], version?: number, day = dayOf(new Date())) =>
   versions.findLast((one) => (version === undefined ? one.from <= day : one.version === version))
 
-/** Each item as it reads on a day (YYYY-MM-DD), also those that are not in use; the written ones first. */
-export const itemsOn = (day: string): Item[] =>
-  [...new Set([...shippedItems().keys(), ...later.keys()])].flatMap((code) => chosen(versionsOf(code), undefined, day) ?? [])
+/** Each item as it reads on a day (YYYY-MM-DD), also those that are not in use; the written ones first. The same array until the catalogue changes. */
+export function itemsOn(day: string): readonly Item[] {
+  const known = onDays.get(day)
+  if (known !== undefined) return known
+  const items = [...new Set([...shippedItems().keys(), ...later.keys()])].flatMap((code) => chosen(versionsOf(code), undefined, day) ?? [])
+  if (onDays.size >= mostDays) onDays.clear()
+  onDays.set(day, items)
+  return items
+}
 
 /** @param procedureCode `service.…` @param version today's unless told */
 export const findItem = (procedureCode: string, version?: number): Item | undefined =>

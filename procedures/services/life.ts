@@ -3,8 +3,8 @@
  * clock and result; one that needs the result of another begins when that is there. Source: 国办发〔2022〕32号.
  */
 import type { Sentence } from '#rules'
-import type { Form, Procedure } from '../procedure.ts'
-import { applicationForm, reception, say } from './application.ts'
+import { type Form, type Procedure, say } from '../procedure.ts'
+import { applicationForm, reception } from './application.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
 
 export interface Part {

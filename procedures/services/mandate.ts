@@ -1,7 +1,7 @@
 /** 帮办代办委托: somebody lets the village station apply for them, in some matters and until a day. What the agent does stands in its time line, which they read. */
 import { matters } from '#contract/agencies'
-import { procedure } from '../procedure.ts'
-import { reasonForm, say } from './application.ts'
+import { procedure, say } from '../procedure.ts'
+import { reasonForm } from './application.ts'
 
 const notApplied = new Set(['ANY', 'DISCIPLINE'])
 const inForce = { from: 'IN_FORCE', to: 'same', anytime: true } as const

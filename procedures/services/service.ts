@@ -1,6 +1,6 @@
 /** The procedure of a service item: the same life for all, with the item's own form, offices and limits. Source: 行政许可法 32–45, domain.md §4.3. */
-import type { Form, Procedure, State, Step } from '../procedure.ts'
-import { applicationForm, cited, promiseToBring, reception, say } from './application.ts'
+import { type Form, type Procedure, say, type State, type Step } from '../procedure.ts'
+import { applicationForm, cited, promiseToBring, reception } from './application.ts'
 import { type Item, procedureCodeOf, specialLinks } from './item.ts'
 
 /** What an item adds to a procedure where it has the thing in question. */

@@ -2,8 +2,7 @@
  * 办事投诉: about how a case is handled, while it runs or afterwards. It is a case of its own, so that whoever is complained of neither reads nor ends it.
  * It stops no clock, and is no remedy against a decision. Source: rule SVC-COMPLAINT.
  */
-import { procedure } from '../procedure.ts'
-import { say } from './application.ts'
+import { procedure, say } from '../procedure.ts'
 
 export const serviceComplaint = procedure({
   code: 'service-complaint',

@@ -12,6 +12,10 @@ const day = '2026-01-01'
 const all = itemsOn(day)
 const held = heldAmong(all)
 
+test('the items of a day are gathered once', () => {
+  expect(itemsOn(day) === all).toBe(true)
+})
+
 test('no item has a finding', () => {
   expect(all.flatMap((item) => lintItem(item, held).map(({ says }) => `${item.code}: ${says.en}`))).toEqual([])
 })

@@ -4,6 +4,7 @@ import { spell } from '#areas'
 import type { QueryOf } from '#contract/operation'
 import type { ItemRow, listItems } from '#contract/services'
 import { wrongCursor } from '#platform'
+import { type Findable, findable, findAmong } from '#procedures'
 import { itemsOn, livesOn, versionsOf } from '#procedures/definitions'
 import { type Item, type Life, procedureCodeOf } from '#procedures/services'
 
@@ -31,9 +32,23 @@ export function rowOf(one: Item | Life): Row {
   return { ...row, code: procedureCodeOf(code), category, type, level, status, instant: promised === undefined, example }
 }
 
+const findableOf = ({ name, about, spelt }: Row): Findable => findable(name, about, spelt)
+const findables = new WeakMap<Row, Findable>()
+/** By the items they were made of, which stay the same until the day or the catalogue changes. */
+const made = new WeakMap<readonly Item[], { all: Row[]; real: Row[] }>()
+
 /** Things in life first. @param withExamples in a demo alone */
-export const rowsOn = (day: string, withExamples: boolean): Row[] =>
-  [...livesOn(day), ...itemsOn(day).filter(({ example }) => withExamples || example !== true)].map(rowOf)
+export function rowsOn(day: string, withExamples: boolean): readonly Row[] {
+  const items = itemsOn(day)
+  let rows = made.get(items)
+  if (rows === undefined) {
+    const all = [...livesOn(day), ...items].map(rowOf)
+    for (const row of all) findables.set(row, findableOf(row))
+    rows = { all, real: all.filter(({ example }) => !example) }
+    made.set(items, rows)
+  }
+  return withExamples ? rows.all : rows.real
+}
 
 /** After every first day. */
 const someDay = '9999-12-31'
@@ -60,19 +75,6 @@ export const common = [
   'life.death',
 ]
 
-/** Without spaces, and without the apostrophes that an input method puts between syllables. */
-const plain = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
-
-/** How well it fits, 0 best; undefined: not at all. */
-function fitOf({ name, about, spelt }: Row, typed: string): number | undefined {
-  const words = typed.toLowerCase().split(/\s+/).map(plain)
-  const names = [name.zh, name.en.toLowerCase(), ...spelt.split(' ')]
-  if (names.some((one) => one.startsWith(plain(typed)))) return 0
-  if (words.every((word) => names.some((one) => one.includes(word)))) return 1
-  const all = `${name.zh} ${about.zh} ${name.en} ${about.en}`.toLowerCase()
-  return words.every((word) => all.includes(word)) ? 2 : undefined
-}
-
 export function search(rows: readonly Row[], { q, category, type, level, view }: Omit<Query, 'cursor' | 'limit'>): Row[] {
   const wanted = rows.filter(
     (row) =>
@@ -83,10 +85,8 @@ export function search(rows: readonly Row[], { q, category, type, level, view }:
   )
   if (view === 'common') return common.flatMap((code) => wanted.find((row) => row.code === code) ?? [])
   if (q === undefined) return wanted
-  return wanted
-    .flatMap((row) => [fitOf(row, q)].flatMap((fit) => (fit === undefined ? [] : [{ row, fit: fit + (row.example ? 3 : 0) }])))
-    .toSorted((a, b) => a.fit - b.fit)
-    .map(({ row }) => row)
+  const found = findAmong(wanted, q, (row) => findables.get(row) ?? findableOf(row))
+  return [...found.filter(({ example }) => !example), ...found.filter(({ example }) => example)]
 }
 
 /** @throws DomainError INVALID for a cursor that was not given out */

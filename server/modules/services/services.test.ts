@@ -82,7 +82,7 @@ describe('the catalogue', () => {
   const find = async (q: string) => (await place.stranger.call(listItems, { query: { q } })).items.map(({ code }) => code)
 
   test('an item is found by its name, its pinyin and its initials; examples only in a demo', async () => {
-    for (const q of ['高龄', 'gaolingjintie', 'gljt']) expect((await find(q))[0]).toBe(allowance)
+    for (const q of ['高龄', 'gaolingjintie', 'gljt', "gao'ling jin’tie"]) expect((await find(q))[0]).toBe(allowance)
     expect(await find('示例')).toEqual([])
     expect((await place.stranger.call(listItemForms, { query: { limit: 2 } })).items[0]).toMatchObject({
       code: 'life.birth',

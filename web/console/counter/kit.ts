@@ -4,7 +4,7 @@ import { listChildAreas } from '#contract/areas'
 import type { ReturnsOf } from '#contract/operation'
 import { getProcedure, listProcedures } from '#contract/procedures'
 import { listItemForms } from '#contract/services'
-import type { Carried, Form } from '#procedures'
+import { type Carried, findable, findAmong, type Form } from '#procedures'
 import { formOf, type Guide } from '../../shared/cases/said.ts'
 import { isServed } from '../../shared/cases/useBegins.ts'
 import { call } from '../../shared/client.ts'
@@ -59,12 +59,5 @@ export async function fetchKit(agencyId: string): Promise<Kit> {
   return { office, places, offered: [...offered, ...(await Promise.all(guides))] }
 }
 
-/** By characters, pinyin or initials; what begins so stands first. */
-export function findOffered(offered: readonly Offered[], typed: string): Offered[] {
-  // An input method puts blanks and apostrophes between syllables.
-  const plain = (text: string) => text.toLowerCase().replaceAll(/[\s']/g, '')
-  const q = plain(typed)
-  const names = ({ words, spelt }: Offered) => [words.zh, words.en, ...spelt.split(' ')].map(plain)
-  const begins = offered.filter((one) => names(one).some((name) => name.startsWith(q)))
-  return [...begins, ...offered.filter((one) => !begins.includes(one) && names(one).some((name) => name.includes(q)))]
-}
+export const findOffered = (offered: readonly Offered[], typed: string): Offered[] =>
+  findAmong(offered, typed, ({ words, about, spelt }) => findable(words, about, spelt))

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { listMyCases } from '#contract/cases'
 import { listProcedures } from '#contract/procedures'
 import { listItems } from '#contract/services'
+import { findable, findAmong } from '#procedures'
 import { useBegins } from '../../shared/cases/useBegins.ts'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
@@ -21,9 +22,6 @@ import { OwnKinds } from './OwnKinds.tsx'
 /** More than this nobody looks through: the rest is found by its name, or asked for. */
 const mostShown = 8
 
-/** Without spaces, and without the apostrophes that an input method puts between syllables while one types. */
-const plain = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
-
 export function Services() {
   const t = useT()
   const say = useSay()
@@ -34,7 +32,7 @@ export function Services() {
   const itemRow = useItemRow()
   const common = useOperation(listItems, { query: { view: 'common' } })
   const begins = useBegins()
-  const q = plain(typed)
+  const q = typed.trim()
   const isForMe = ({ own, of }: { own: object | null; of: string }) => own !== null && (of === 'place' || session.me.member !== null)
   const organisationId = session.post?.organisationId
   const rowsOf = (own: boolean) =>
@@ -45,18 +43,18 @@ export function Services() {
         href: own ? `/services/${code}` : `/services/${code}/apply?of=${organisationId}`,
         name: say(words),
         note: own && draftOf(session.me.accountId, draftName(code)) !== null ? t('mobile.services.goOn') : say(about),
-        words: `${say(words)} ${say(about)} ${spelt}`,
+        by: findable(words, about, spelt),
       }))
   const items = (common.data?.items ?? []).map((item) => ({
     ...itemRow(item),
-    words: `${say(item.name)} ${say(item.about)} ${item.spelt}`,
+    by: findable(item.name, item.about, item.spelt),
   }))
   const procedures = [...items, ...rowsOf(true).filter(({ voluntary }) => !voluntary)]
   const volunteering = rowsOf(true).filter(({ voluntary }) => voluntary)
   const places = (at?: 'services') =>
-    placesFor(session, at).map(({ href, name }) => ({ href, name: t(name), note: undefined, words: t(name) }))
+    placesFor(session, at).map(({ href, name }) => ({ href, name: t(name), note: undefined, by: findable({ zh: t(name), en: '' }) }))
   // What one begins for one's organisation is found by its name; people's own affairs stand on the page.
-  const found = [...items, ...rowsOf(true), ...rowsOf(false), ...places()].filter(({ words }) => plain(words).includes(q))
+  const found = findAmong([...items, ...rowsOf(true), ...rowsOf(false), ...places()], q, ({ by }) => by)
   return (
     <Page title={t('mobile.services.title')}>
       <input
