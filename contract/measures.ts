@@ -262,7 +262,7 @@ export const systems: readonly { code: string; words: Words; kinds: readonly str
   {
     code: 'services',
     words: { zh: '便民服务', en: 'Public services' },
-    kinds: ['service', 'life', 'disability-subsidy', 'senior-card', 'mandate', 'service-complaint'],
+    kinds: ['service', 'life', 'disability-subsidy', 'senior-card', 'mandate', 'home-visit', 'service-complaint'],
   },
   { code: 'stations', words: { zh: '预约和站点检查', en: 'Stations' }, kinds: ['appointment', 'inspection'] },
   { code: 'command', words: { zh: '指挥和值班', en: 'Command, duty' }, kinds: ['event', 'handover', 'shift-swap'] },

@@ -2,7 +2,9 @@
 import { z } from 'zod'
 import { operation } from './operation.ts'
 import { getProcedure } from './procedures.ts'
-import { AreaCode, Day, line, page, PageQuery, Sentence } from './words.ts'
+import { atOffice } from './ratings.ts'
+import { vocabulary } from './vocabulary.ts'
+import { AreaCode, Day, Id, idParams, line, page, PageQuery, Sentence } from './words.ts'
 
 const Key = z.string().max(60)
 
@@ -115,4 +117,39 @@ export const listItemForms = operation({
   query: PageQuery,
   /** Without examples. */
   returns: page(getProcedure.returns.extend({ spelt: z.string() })),
+})
+
+/** What the agent 代办员 does at a house. */
+export const errands = vocabulary({
+  VISIT: { zh: '约了上门', en: 'Visit' },
+  AGREE: { zh: '当面签委托', en: 'Have it signed' },
+  COLLECT: { zh: '收材料', en: 'Collect papers' },
+  DELIVER: { zh: '送结果', en: 'Bring the result' },
+  RETURN: { zh: '还原件', en: 'Return originals' },
+})
+
+export const listRound = operation({
+  id: 'services.listRound',
+  method: 'GET',
+  path: '/organisations/:organisationId/round',
+  summary: { zh: '上门清单：去哪几户，收什么、送什么', en: 'The round: which houses, and what is fetched or brought' },
+  access: atOffice,
+  params: idParams('organisationId'),
+  /** By house. Each is a case, and goes when its step is taken. */
+  returns: z.object({
+    items: z.array(
+      z.object({
+        id: Id,
+        errand: z.enum(errands),
+        house: z.string(),
+        name: z.string(),
+        /** Empty unless one was given for the visit. */
+        phone: z.string(),
+        words: Sentence,
+        /** What is missing, asked for or held; may be empty. */
+        what: Sentence,
+        due: Day.nullable(),
+      }),
+    ),
+  }),
 })

@@ -46,6 +46,7 @@ import { report } from './reports/report.ts'
 import { badReview } from './services/badReview.ts'
 import { disabilitySubsidy } from './services/disabilitySubsidy.ts'
 import { findHeld, kinds } from './services/held.ts'
+import { homeVisit } from './services/homeVisit.ts'
 import { mandate } from './services/mandate.ts'
 import { seniorCard } from './services/seniorCard.ts'
 import { serviceComplaint } from './services/serviceComplaint.ts'
@@ -57,6 +58,7 @@ export const written: readonly Procedure[] = [
   disabilitySubsidy,
   seniorCard,
   mandate,
+  homeVisit,
   serviceComplaint,
   promise,
   rectification,

@@ -18,7 +18,7 @@ import { tasksOf } from './tasks.ts'
 import { tellOffices } from './tell.ts'
 
 export { openFrom, openWithPast, type Past } from './open.ts'
-export { endsInCases, openCasesOf, saidOfMembers } from './list.ts'
+export { endsInCases, listedIn, openCasesOf, saidOfMembers } from './list.ts'
 export { alreadyIn, bringIn, type Closed, takeAway } from './broughtIn.ts'
 export { sealPacked } from './packed.ts'
 export { countedAt, countHandled, figuresOf, isCountedFor, isDepartment, itsKind, isNamedBy } from './measures.ts'

@@ -4,6 +4,7 @@ import type { Module } from '#platform'
 import { ofApplications, ofMandates } from './application.ts'
 import { ofComplaints } from './complaints.ts'
 import { advanceLives, tellLives } from './lives.ts'
+import { roundToGo } from './round.ts'
 import { routes } from './routes.ts'
 import { keepHeld } from './versions.ts'
 
@@ -18,6 +19,7 @@ export const services: Module = {
   whileOpen: keepHeld,
   handlers: routes,
   projections: [tellLives],
+  tasks: roundToGo,
   jobs: (lent) => [advanceLives(lent)],
   provides() {
     for (const kind of ['service', 'life']) consequences.set(kind, ofApplications)

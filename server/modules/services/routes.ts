@@ -2,13 +2,14 @@ import { guide } from '#cases'
 import * as catalogue from '#contract/catalogue'
 import * as past from '#contract/past'
 import * as contract from '#contract/services'
-import { handle, type Handled, type Services } from '#platform'
+import { handle, type Handled, handleReading, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { putAmendment, tryAmendment } from './amend.ts'
 import { pageIn, rowsAhead, rowsOn, search } from './find.ts'
 import { guideOf } from './guide.ts'
 import { listPastSheets, putPastCases, undoPastSheet } from './pastCases.ts'
 import { recordOf } from './record.ts'
+import { listRound } from './round.ts'
 import { holdAgain } from './versions.ts'
 
 export const routes = (services: Services): Handled[] => [
@@ -22,6 +23,7 @@ export const routes = (services: Services): Handled[] => [
     const { items, next } = pageIn(search(rowsOn(dayOf(ctx.now), false), { view: 'offered' }), query)
     return Promise.resolve({ items: items.map(({ code, version, spelt }) => ({ ...guide(code, version), spelt })), next })
   }),
+  handleReading(contract.listRound, services, async (ctx, { node }) => ({ items: await listRound(ctx, services, node) })),
   handle(catalogue.getItemRecord, (ctx, { params }) => recordOf(ctx, params.code, services.demo)),
   handle(catalogue.tryAmendment, async (ctx, { node, body }) => ({ verdicts: await tryAmendment(ctx, node, body.rows) })),
   handle(catalogue.putAmendment, (ctx, { node, params, body }) => {

@@ -6,7 +6,7 @@ import { putFile } from '#contract/files'
 import { countCases } from '#contract/overview'
 import { listNotifications } from '#contract/notifications'
 import * as partners from '#contract/partners'
-import { getItem, listItemForms, listItems } from '#contract/services'
+import { getItem, listItemForms, listItems, listRound } from '#contract/services'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { setClock, sql } from '#platform'
 import { addDays, calendarChanges, checkCharacter, dayOf } from '#rules'
@@ -455,6 +455,37 @@ describe('as time passes', () => {
     await at.civil.take(overdue, 'examine', { fits: true })
     await at.civilHead.take(overdue, 'grant', { amount: 5000 })
     expect((await read(at.station, overdue)).clocks.map(({ due }) => due)).toEqual(['2026-03-18', null])
+  })
+
+  test('the round says what to fetch and bring at which house, and each line goes with its step', async () => {
+    const hamlet = '532530102203'
+    const agent = await deskAt(place, '邓代办', hamlet)
+    const round = async () =>
+      (await agent.person.call(listRound, { params: { organisationId: agent.organisationId } })).items.map(
+        ({ house, name, errand, what }) => `${house} ${name} ${errand} ${what.zh}`.trim(),
+      )
+    const body = opening('home-visit', { who: '盘阿婆', house: '上寨10号', what: '办高龄津贴' }, hamlet)
+    const visit = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+    const applicant = person('邓老爹')
+    const mandate = await agent.open('mandate', { applicant, matters: ['CIVIL_AFFAIRS'], until: today(), house: '上寨9号' }, hamlet)
+    await agent.open('mandate', { applicant: person('自己来'), matters: ['CIVIL_AFFAIRS'], until: today() }, hamlet)
+    expect(await round()).toEqual(['上寨9号 邓老爹 AGREE', '上寨10号 盘阿婆 VISIT 办高龄津贴'])
+    await agent.take(visit.id, 'visit', { note: '已填表' })
+    await agent.take(mandate, 'agree', { seen: true })
+    const answers = forAllowance({ applicant, delivery: 'STATION', mandated: true })
+    const id = await agent.open(allowance, answers, hamlet)
+    await agent.take(mandate, 'takeOriginals', { papers: '存折' })
+    expect(await round()).toEqual([])
+    await at.window.take(id, 'return', { what: '银行卡照片' })
+    expect(await round()).toEqual(['上寨9号 邓老爹 COLLECT 银行卡照片'])
+    expect(await agent.waiting()).toContain('要上门的：1户')
+    await agent.take(id, 'correct', answers)
+    await at.window.take(id, 'accept')
+    await decide(id, at.civil, at.civilHead, { amount: 5000 })
+    expect(await round()).toEqual(['上寨9号 邓老爹 DELIVER', '上寨9号 邓老爹 RETURN 存折'])
+    await agent.take(id, 'handAtStation')
+    await agent.take(mandate, 'returnOriginals', { papers: '存折' })
+    expect(await round()).toEqual([])
   })
 
   test('a station acts within a mandate, its log says so, and not a day longer', async () => {

@@ -18,6 +18,7 @@ const shown: Partial<Record<Page, ComponentType>> = {
   figures: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Figures })),
   news: lazy(async () => ({ default: (await import('../cases/News.tsx')).News })),
   queue: lazy(async () => ({ default: (await import('../queue/QueuePage.tsx')).QueuePage })),
+  round: lazy(async () => ({ default: (await import('../round/RoundPage.tsx')).RoundPage })),
   catalogue: lazy(async () => ({ default: (await import('../catalogue/CataloguePage.tsx')).CataloguePage })),
   past: lazy(async () => ({ default: (await import('../past/PastPage.tsx')).PastPage })),
   agency: lazy(async () => ({ default: (await import('../agencies/AgencyPage.tsx')).AgencyPage })),

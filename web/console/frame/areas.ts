@@ -45,6 +45,7 @@ const places = {
   cases: { area: 'services', path: '/cases', needs: ['handle:case', 'take:case'] },
   counter: { area: 'services', path: '/counter', needs: ['handle:case'] },
   queue: { area: 'services', path: '/queue', needs: ['handle:case'] },
+  round: { area: 'services', path: '/round', needs: ['handle:case'] },
   catalogue: { area: 'services', path: '/catalogue', needs: ['handle:case'] },
   past: { area: 'services', path: '/past', needs: ['change:agency'] },
   agency: { area: 'services', path: '/agency', needs: ['change:agency'] },

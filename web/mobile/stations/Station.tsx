@@ -64,6 +64,9 @@ export function Station({ id }: { id: string }) {
                 rows={[
                   { href: '/items', name: t('stations.services'), note: t('stations.servicesNote') },
                   ...(books ? [{ href: `/stations/${id}/book`, name: t('stations.book'), note: t('stations.bookNote') }] : []),
+                  ...(areaCode.endsWith('000')
+                    ? []
+                    : [{ href: '/services/home-visit', name: t('stations.visit'), note: t('stations.visitNote') }]),
                   { href: '/follow', name: t('stations.follow'), note: t('stations.followNote') },
                   ...(isKiosk ? [{ href: '/services', name: t('mobile.services.mine'), note: t('stations.mineNote') }] : []),
                 ]}

@@ -28,6 +28,12 @@ export const services: readonly Told[] = [
   },
   { procedure: 'service.old-age-allowance', at, area, steps: allowance('盘老三', '19430817', 6) },
   {
+    procedure: 'home-visit',
+    at,
+    area,
+    steps: [['open', 'citizen', '', 0, { who: '邓阿婆', house: '下寨12号', what: '腿脚不便，想办养老金资格认证' }]],
+  },
+  {
     procedure: 'mandate',
     at,
     area,
