@@ -109,6 +109,10 @@ test('a birth: one form on the phone, two departments, a certificate that verifi
   const stranger = await faces.open(address)
   await stranger.getByText('真实有效').waitFor()
   await looked(stranger, 'station-verified')
+  await stranger.goto(`${faces.url}/verify/certificate`)
+  await stranger.getByText('请扫码').waitFor()
+  await stranger.locator('input[type=file]').setInputFiles({ name: '证照.pdf', mimeType: 'application/pdf', buffer: certificate })
+  await stranger.getByText('真实有效').waitFor()
 })
 
 test('an allowance by mandate and a proof on the spot, taken without a network', { timeout: 400_000 }, async () => {
