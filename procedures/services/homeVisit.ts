@@ -10,7 +10,7 @@ export const homeVisit = procedure({
     '年纪大、生病或出不了门的，村服务站的代办员可以上门收材料、送结果，不收费。家人在外地也可以替他约。',
     'For whoever is old, ill or cannot leave the house, the agent of the village station fetches papers and brings results, free of charge. Relatives may ask from afar.',
   ),
-  basis: 'SVC-CASE',
+  basis: 'HOME-VISIT',
   sides: { citizen: 'applicant', agent: { matter: 'ANY', level: 'VILLAGE' } },
   forms: {
     ask: {
@@ -54,7 +54,7 @@ export const homeVisit = procedure({
   },
   opens: { by: 'citizen', form: 'ask', state: 'ASKED' },
   states: {
-    ASKED: { words: say('等代办员上门', 'The agent is to come'), within: 'SVC-CASE.accept' },
+    ASKED: { words: say('等代办员上门', 'The agent is to come'), within: 'HOME-VISIT.come' },
     VISITED: { words: say('已上门', 'The agent has been'), end: 'done' },
     DECLINED: { words: say('不能上门', 'Not possible'), end: 'withdrawn' },
     WITHDRAWN: { words: say('已取消', 'Cancelled'), end: 'withdrawn' },

@@ -19,7 +19,7 @@ export function RoundPage() {
   const say = useSay()
   const language = useLanguage()
   const today = useToday()
-  const { organisationId = '', organisationName = '' } = useSession().post ?? {}
+  const organisationId = useSession().post?.organisationId ?? ''
   const asked = useOperation(listRound, { params: { organisationId } })
   const items = asked.data?.items ?? []
   const columns: Column<Errand>[] = [
@@ -65,7 +65,7 @@ export function RoundPage() {
         case: (caseId) => ({ title: t('console.page.round'), body: <CaseRecord organisationId={organisationId} caseId={caseId} /> }),
       }}
     >
-      <p className="on-paper">{t('stations.round.printed', { station: organisationName, day: showDay(today, language) })}</p>
+      <p className="on-paper">{t('stations.round.printed', { day: showDay(today, language) })}</p>
     </ListPage>
   )
 }
