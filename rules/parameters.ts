@@ -77,6 +77,7 @@ const words: Readonly<Record<string, readonly [zh: string, en: string]>> = {
   workingDays: ['几个工作日', 'working days'],
   returnHours: ['几小时内退回', 'returned within hours'],
   accept: ['受理', 'to accept'],
+  come: ['上门', 'to come to the house'],
   correct: ['补正', 'to correct'],
   plan: ['安排核查', 'to arrange the visit'],
   visit: ['核查', 'to visit'],

@@ -14,15 +14,12 @@ import './round.css'
 
 type Errand = ReturnsOf<typeof listRound>['items'][number]
 
-export function RoundPage() {
+function useColumns(): Column<Errand>[] {
   const t = useT()
   const say = useSay()
   const language = useLanguage()
   const today = useToday()
-  const organisationId = useSession().post?.organisationId ?? ''
-  const asked = useOperation(listRound, { params: { organisationId } })
-  const items = asked.data?.items ?? []
-  const columns: Column<Errand>[] = [
+  return [
     {
       key: 'house',
       title: t('stations.round.house'),
@@ -52,6 +49,16 @@ export function RoundPage() {
       cell: ({ due }) => due !== null && <span className={due < today ? 'late' : undefined}>{showDay(due, language)}</span>,
     },
   ]
+}
+
+export function RoundPage() {
+  const t = useT()
+  const language = useLanguage()
+  const today = useToday()
+  const organisationId = useSession().post?.organisationId ?? ''
+  const asked = useOperation(listRound, { params: { organisationId } })
+  const items = asked.data?.items ?? []
+  const columns = useColumns()
   return (
     <ListPage
       label={t('console.page.round')}
