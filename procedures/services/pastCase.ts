@@ -4,9 +4,8 @@
  */
 import { checkIdentityNumber, type Sentence } from '#rules'
 import { type Answers, amissIn } from '../form.ts'
-import type { Form, Procedure } from '../procedure.ts'
+import { type Form, type Procedure, say } from '../procedure.ts'
 import { headOf, narrow, type SheetRow } from '../sheet.ts'
-import { say } from './application.ts'
 import type { Item } from './item.ts'
 
 /** Each is the state in which such a case ends. */
