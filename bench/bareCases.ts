@@ -86,7 +86,7 @@ async function open(ask: Ask, asked: Asked): Promise<void> {
   await enter(ask, asked, 1, ['open', 'citizen', 'RECEIVED'])
   await ask(
     'concerned',
-    `insert into cases.concerned (county, case_id, field, name, identity_hash) values ($1, $2, 'person', '李老根', $3)`,
+    `insert into cases.concerned (county, case_id, opened_on, field, name, identity_hash) values ($1, $2, current_date, 'person', '李老根', $3)`,
     [county, id, identity],
   )
   await ask('counties', 'update persons.person set counties = counties || $1::text where id = $2 and not $1 = any(counties)', [

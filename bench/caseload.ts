@@ -61,7 +61,7 @@ const columns = {
   'cases.case':
     'county text, id uuid, number text, procedure text, version int, state text, area_code text, received_by uuid, applicant_id uuid, opened_on date, due_on date, closed_on date, entries int, key_sealed bytea, secret_sealed bytea, secret_hash bytea, packed boolean',
   'cases.concerned':
-    'county text, case_id uuid, field text, name text, identity_sealed bytea, identity_hash bytea, phone_sealed bytea, phone_hash bytea',
+    'county text, case_id uuid, opened_on date, field text, name text, identity_sealed bytea, identity_hash bytea, phone_sealed bytea, phone_hash bytea',
   'cases.turn':
     'county text, id uuid, case_id uuid, side text, node_id uuid, path text, person_id uuid, since date, due_on date, done_on date, first boolean',
   'cases.entry':
@@ -208,6 +208,7 @@ function addCase(written: Written, { keys, counties, now, packedUntil, receipt }
   written['cases.concerned'].push([
     county,
     id,
+    openedOn,
     'person',
     name,
     ...identity,

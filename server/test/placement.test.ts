@@ -216,7 +216,7 @@ describe('personal data', () => {
          insert into cases.entry (county, id, case_id, place, step, side, on_day, state)
          select county, gen_random_uuid(), id, 1, 'open', 'citizen', platform.today(), 'WINDOW' from members.member),
        packed as (insert into cases.packed (county, case_id, entries) select county, id, '' from members.member)
-       insert into cases.concerned (county, case_id, field, name, identity_hash, identity_sealed) select county, id, 'person', name, '', '' from members.member`,
+       insert into cases.concerned (county, case_id, opened_on, field, name, identity_hash, identity_sealed) select county, id, platform.today(), 'person', name, '', '' from members.member`,
     )
     await owner.query(`update cases.turn set person_id = case_id where node_id is null`)
     // Who reported is open to no scope and to no account, only to its token.

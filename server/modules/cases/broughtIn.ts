@@ -69,9 +69,10 @@ export async function bringIn(
     from ${columns(all, ['date', ({ openedOn }) => openedOn], ['date', ({ closedOn }) => closedOn], ['text', ({ rows }) => rows[0]?.side])} t`)
   await Promise.all([
     ctx.query(sql`
-      insert into cases.concerned (county, case_id, name, identity_sealed, identity_hash, field)
+      insert into cases.concerned (county, case_id, opened_on, name, identity_sealed, identity_hash, field)
       select c.*, 'applicant' from ${columns(
         all,
+        ['date', ({ openedOn }) => openedOn],
         ['text', ({ applicant }) => withOneDot(applicant.name)],
         ['bytea', ({ applicant: { identityNumber } }) => (identityNumber === '' ? null : secrets.seal(identityNumber))],
         ['bytea', ({ applicant: { identityNumber } }) => (identityNumber === '' ? null : secrets.lookup('identity', identityNumber))],

@@ -238,7 +238,7 @@ async function found(ctx: Context, services: Keys, node: Node, typed: string, pa
   const [formerly, others] = await Promise.all([
     ctx.query(sql<{ id: string }>`select id from cases.case k where former = ${plainFormer(typed)} and ${isOurs}`),
     numbered === undefined
-      ? findNamed(ctx, node, withOneDot(typed), page, (which, among) => newest(ctx, which, page, among))
+      ? findNamed(ctx, node, withOneDot(typed), page, (which) => newest(ctx, which, page))
       : newest(ctx, sql`${numbered} and ${isOurs}`, page),
   ])
   if (numbered !== undefined && formerly.length === 0) return others
@@ -258,14 +258,9 @@ async function saying(ctx: Context, services: Keys, node: Node, typed: string): 
   return [...(await listedIn(ctx, services, rows))].flatMap(([id, said]) => (Object.values(said).some(says) ? [id] : []))
 }
 
-const newest = (
-  ctx: Context,
-  which: RawBuilder<unknown>,
-  { day, id, filters, limit }: Page,
-  among: RawBuilder<unknown> = sql`cases.case`,
-): Promise<Listed[]> =>
+const newest = (ctx: Context, which: RawBuilder<unknown>, { day, id, filters, limit }: Page): Promise<Listed[]> =>
   ctx.query(sql<Listed>`
-    select ${columns}, k.due_on as due, k.late, k.opened_on::text as key from ${among} k
+    select ${columns}, k.due_on as due, k.late, k.opened_on::text as key from cases.case k
     where ${which} and ${filters} and ${day === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
     order by k.opened_on desc, k.id desc limit ${limit + 1}`)
 

@@ -192,7 +192,7 @@ function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, rec
 export async function setConcerned(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
-  { county, id }: Pick<Whole, 'county' | 'id'>,
+  { county, id, openedOn }: Pick<Whole, 'county' | 'id' | 'openedOn'>,
   answers: Answers,
 ): Promise<void> {
   const sealed = (kind: 'identity' | 'phone', text: string) =>
@@ -206,8 +206,8 @@ export async function setConcerned(
   ]
   if (concerned.length === 0) return
   await ctx.query(sql`
-    insert into cases.concerned (county, case_id, field, name, member_id, identity_sealed, identity_hash, phone_sealed, phone_hash)
-    select ${county}, ${id}, c.* from unnest(${concerned.map(({ field }) => field)}::text[], ${concerned.map(({ name }) => name)}::text[],
+    insert into cases.concerned (county, case_id, opened_on, field, name, member_id, identity_sealed, identity_hash, phone_sealed, phone_hash)
+    select ${county}, ${id}, ${openedOn}::date, c.* from unnest(${concerned.map(({ field }) => field)}::text[], ${concerned.map(({ name }) => name)}::text[],
       ${concerned.map(({ memberId }) => memberId)}::uuid[],
       ${concerned.map(({ identity }) => identity.text)}::bytea[], ${concerned.map(({ identity }) => identity.hash)}::bytea[],
       ${concerned.map(({ phone }) => phone.text)}::bytea[], ${concerned.map(({ phone }) => phone.hash)}::bytea[]) as c

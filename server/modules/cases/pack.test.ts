@@ -24,6 +24,7 @@ const posts = {
   finance: ['CASE_OFFICER', agencyId(county, 'FINANCE')],
   government: ['AGENCY_HEAD', agencyId(county)],
   police: ['CASE_OFFICER', agencyId(county, 'POLICE')],
+  province: ['AGENCY_HEAD', agencyId('530000000000')],
 } as const
 type Who = keyof typeof posts
 
@@ -59,6 +60,7 @@ const takes = (who: Who, caseId: string, step: string, answers = {}, entryId: st
 const backdate = (how: RawBuilder<unknown>) =>
   place.inside(async (ctx) => {
     await ctx.query(sql`update cases.case set ${how}`)
+    await ctx.query(sql`update cases.concerned c set opened_on = k.opened_on from cases.case k where k.id = c.case_id`)
     await place.house.projections.find(({ name }) => name === 'overview.rollups')?.reset(ctx)
   })
 
@@ -187,14 +189,15 @@ test('a name that thousands bear is found as a rare one is, page after page', as
     }
     return names
   }
-  const each = () => Promise.all((['town', 'station', 'finance', 'government', 'police'] as const).map(pages))
+  const each = () => Promise.all((['town', 'station', 'finance', 'government', 'police', 'province'] as const).map(pages))
   await backdate(sql`opened_on = opened_on - 2000 where id = ${ids.paid}`)
   const rare = await each()
-  expect(rare.map(({ length }) => length)).toEqual([3, 1, 1, 3, 0])
+  expect(rare.map(({ length }) => length)).toEqual([3, 1, 1, 3, 0, 3])
   const isFrequent = await place.inside(async (ctx) => {
     await ctx.query(sql`
-      insert into cases.concerned (county, case_id, field, name) select '532530', ${ids.recent}, 'relative' || n, '李' || n from generate_series(1, 1500) n`)
-    return ctx.get(sql`select cases.is_frequent('532530', '532530', '李', 1500) as is`)
+      insert into cases.concerned (county, case_id, opened_on, field, name)
+      select county, id, opened_on, 'relative' || n, '李' || n from cases.case, generate_series(1, 10000) n where id = ${ids.recent}`)
+    return ctx.get(sql`select cases.is_frequent('532530', '532530', '李', 10000) as is`)
   })
   expect(isFrequent).toEqual({ is: true })
   expect(await each()).toEqual(rare)
