@@ -107,7 +107,7 @@ try {
     }
     if (parts.has('cases')) {
       say(`${await bytesOfCases(place.url)}\n`)
-      tellLists('cases, asked by one', await measureCaseLists(generator, server, place.url, 1.5))
+      tellLists('cases, asked by one', await measureCaseLists(generator, server, place.url, 3))
     }
     if (parts.has('intake')) tellPairs(settler, await measureCases(generator, { ours: server, bare }, place.url, turns))
     if (parts.has('burst')) tellBurst(await measureBurst(generator, place, server, rows))

@@ -8,7 +8,7 @@ import { type Context, isDay, isId, isOneOf, type Node, type RawBuilder, Scope, 
 import { type Answers, isAgreed, isChosen, list, isOfOrganisation, type Side, standsInWords } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { plainFormer } from '#procedures/services'
-import { dayOf } from '#rules'
+import { addDays, dayOf } from '#rules'
 import { openKey } from './answers.ts'
 import { countedAs, isCounted, isCountedFor, isDepartment, itsKind, kindsOf } from './measures.ts'
 import { openKept, timeLines } from './packed.ts'
@@ -242,18 +242,22 @@ async function found(ctx: Context, services: Keys, node: Node, typed: string, pa
       : newest(ctx, sql`${numbered} and ${isOurs}`, page),
   ])
   if (numbered !== undefined && formerly.length === 0) return others
-  const ids = [...[...formerly, ...others].map(({ id }) => id), ...(await saying(ctx, services, node, typed))]
+  const ids = [...[...formerly, ...others].map(({ id }) => id), ...(await saying(ctx, services, node, typed, others[page.limit]?.openedOn))]
   return newest(ctx, sql`k.id = any(${ids}::uuid[])`, page)
 }
 
 /** Answers are sealed, so no index finds their words: this many of the office's newest cases are opened. */
 const mostOpened = 500
 
-/** Ids of cases of this office whose listed answers hold these words. */
-async function saying(ctx: Context, services: Keys, node: Node, typed: string): Promise<string[]> {
+/** An agency's older ones are nearly all services, which are found by name and number. */
+const daysOfAgency = 366
+
+/** Ids of cases of this office whose listed answers hold these words. @param from the page is full without those opened before this day */
+async function saying(ctx: Context, services: Keys, node: Node, typed: string, from = '0001-01-01'): Promise<string[]> {
+  const first = isAgency(node) ? addDays(dayOf(ctx.now), -daysOfAgency) : from
   const rows = await ctx.query(sql<Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>>`
     select k.id, k.county, k.procedure, k.version from cases.turn t ${withCase()}
-    where t.node_id = ${node.id} and t.first order by t.since desc limit ${mostOpened}`)
+    where t.node_id = ${node.id} and t.first and t.since >= greatest(${from}::date, ${first}::date) order by t.since desc limit ${mostOpened}`)
   const says = (answer: unknown) => (isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '').includes(typed)
   return [...(await listedIn(ctx, services, rows))].flatMap(([id, said]) => (Object.values(said).some(says) ? [id] : []))
 }

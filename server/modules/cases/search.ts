@@ -11,9 +11,9 @@ import { type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
 export const withCase = (which: RawBuilder<unknown> = sql`true`) =>
   sql`cross join lateral (select * from cases.case k where k.county = t.county and k.id = t.case_id and ${which} offset 0) k`
 
-/** SQL: has the case `k` a turn `t` of which this holds? Asked of each case that was found otherwise. */
+/** SQL: has the case `k` a turn `t` of which this holds? Asked of each case that was found otherwise, among its own turns: a range of paths looks like one row, and holds thousands. */
 export const hadHand = (which: RawBuilder<unknown>) =>
-  sql`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and ${which} offset 0)`
+  sql`exists (select from (select * from cases.turn t where t.county = k.county and t.case_id = k.id offset 0) t where ${which} offset 0)`
 
 /** With more cases of a name than this, those of other offices are left out before any is read. */
 const mostRead = 20
