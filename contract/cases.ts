@@ -48,6 +48,8 @@ const Entry = z.object({
 export const Case = z.object({
   id: Id,
   county: z.string(),
+  /** The place it concerns; absent while it waits on the phone. */
+  areaCode: z.string().optional(),
   /** County, year, month and seven digits. */
   number: z.string(),
   procedure: z.string(),

@@ -21,7 +21,7 @@ export {
   isMember,
   membersIn,
 } from './form.ts'
-export { isPerson, peopleIn } from './person.ts'
+export { childIn, isPerson, peopleIn, subjectOf } from './person.ts'
 export {
   type Act,
   after,

@@ -28,6 +28,8 @@ export function cellOf({ type, options = {} }: Field<Carried>, value: unknown): 
 
 /** What a cell says, without what no database keeps: the null character, and halves of characters. */
 export function textIn(cell: Cell | undefined): string {
+  // Excel keeps fifteen digits of a number: a longer one is shown as damaged, and is taken for no identity or case number.
+  if (typeof cell === 'number' && Math.abs(cell) >= 1e15) return cell.toExponential(5).toUpperCase()
   if (!(cell instanceof Date))
     return String(cell ?? '')
       .replaceAll('\0', '')
@@ -43,9 +45,10 @@ export const narrow = (text: string): string => text.normalize('NFKC').replaceAl
 
 /** A day as people write it: 2026-3-1, 2026/3/1, 2026.3.1, 2026年3月1日, 20260301, with a time behind it or without. What is no day stays as it is. */
 function dayIn(text: string): string {
-  const plain = narrow(text.replace(/[\sT]+\d\d?:\d\d(:\d\d)?$/, ''))
+  const plain = narrow(text.replace(/[\sT]+\d\d?:\d\d(:\d\d(\.\d+)?)?$/, ''))
   // A day that is pasted into a column of text shows as Excel counts it.
-  if (/^[2-5]\d{4}$/.test(plain)) return new Date(Date.UTC(1899, 11, 30 + Number(plain))).toISOString().slice(0, 10)
+  if (/^[2-5]\d{4}(\.\d{1,10})?$/.test(plain))
+    return new Date(Date.UTC(1899, 11, 30 + Math.floor(Number(plain)))).toISOString().slice(0, 10)
   const [, year, month = '', day = ''] =
     /^(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?$/.exec(plain) ?? /^(\d{4})(\d\d)(\d\d)$/.exec(plain) ?? []
   return year === undefined ? text : `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`

@@ -46,7 +46,13 @@ interface Asked {
 /** Only what applies is asked: no scans without papers, no way of delivery where there is one. */
 export function applicationForm({ questions, situations = {}, papers, deliveries: ways }: Asked): Form {
   const originals = papers.filter(({ original }) => original)
-  const names = (language: 'zh' | 'en', and: string) => papers.map(({ name }) => name[language]).join(and)
+  const names = (language: 'zh' | 'en') => {
+    const named = ({ name, when = '' }: Paper) => {
+      const only = situations[when]?.[language]
+      return only === undefined ? name[language] : language === 'zh' ? `${name.zh}（${only}的才交）` : `${name.en} (only if: ${only})`
+    }
+    return papers.map(named).join(language === 'zh' ? '；' : '; ')
+  }
   const fields: Record<string, Field | false> = {
     ...who,
     unproven: {
@@ -75,10 +81,7 @@ export function applicationForm({ questions, situations = {}, papers, deliveries
       type: 'files',
       pages: true,
       optional: true,
-      why: say(
-        `按您的情况交：${names('zh', '、')}。也可以交到窗口。`,
-        `As they apply to you: ${names('en', ', ')}. A counter takes them too.`,
-      ),
+      why: say(`要交：${names('zh')}。也可以交到窗口。`, `Needed: ${names('en')}. A counter takes them too.`),
     },
     delivery: ways.length > 1 && {
       words: say('结果怎么给您？', 'How do you want the result?'),

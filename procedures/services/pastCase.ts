@@ -5,7 +5,7 @@
 import { checkIdentityNumber, type Sentence } from '#rules'
 import { type Answers, amissIn } from '../form.ts'
 import { type Form, type Procedure, say } from '../procedure.ts'
-import { headOf, narrow, type SheetRow } from '../sheet.ts'
+import { headOf, narrow, type SheetRow, textIn } from '../sheet.ts'
 import type { Item } from './item.ts'
 
 /** Each is the state in which such a case ends. */
@@ -39,14 +39,27 @@ export const plainFormer = (typed: string): string => narrow(typed).toUpperCase(
 /** As much as can be typed into a search. */
 const longest = 60
 
+/** 5.3253E+17, #N/A, #REF! */
+const damaged = /^(\d\.\d+E\+\d+|#N\/A|#[A-Z/0]+[!?])$/
+
 /** A row, and all that is wrong with it whatever the platform holds. @param today YYYY-MM-DD */
 export function pastIn(answers: Answers, today: string): { row: PastRow; faults: PastFault[] } {
   const keys = Object.keys(pastColumns) as (keyof PastRow)[]
-  const said = Object.fromEntries(keys.map((key) => [key, typeof answers[key] === 'string' ? answers[key].trim() : ''])) as PastRow
+  const said = Object.fromEntries(
+    keys.map((key) => [
+      key,
+      typeof answers[key] === 'string' ? answers[key].trim() : typeof answers[key] === 'number' ? textIn(answers[key]) : '',
+    ]),
+  ) as PastRow
   const row = { ...said, former: plainFormer(said.former), identityNumber: narrow(said.identityNumber).toUpperCase() }
   const amiss = (key: keyof PastRow): Sentence | undefined => {
     const text = row[key]
     if (text === '') return key === 'identityNumber' ? undefined : say('空着，请填上', 'It is empty; fill it in')
+    if (damaged.test(text))
+      return say(
+        '这一格被 Excel 改坏了：把这一列设为“文本”，再从原件填入',
+        'Excel has damaged this cell: make the column text, and fill it in from the source',
+      )
     if (key !== 'item' && text.length > longest) return say(`最多${longest}个字`, `At most ${longest} characters`)
     if (key === 'result' && !Object.hasOwn(results, text)) return say('请写办结、不予批准或撤回', 'Write Done, Refused or Withdrawn')
     const verdict = key === 'identityNumber' ? checkIdentityNumber(text) : undefined

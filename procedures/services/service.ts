@@ -97,6 +97,14 @@ function inThreeHands(item: Item, form: Form): Addition {
   return {
     forms: {
       examination,
+      despite: {
+        difference: {
+          words: say('已有别的办件，这一件为什么仍可批准？', 'Another case speaks against it: why can it still be granted?'),
+          short: say('仍可批准的理由', 'Why all the same'),
+          type: 'text',
+        },
+        despite: { words: say('已核对的办件', 'Cases compared'), type: 'text', brought: true },
+      },
       again: { doubt: { words: say('要再查什么？', 'What is to be looked at again?'), type: 'text' } },
       ...(rules ? { ruling: { ...ruling, ...(item.pays && amount) } } : item.pays && { amount }),
     },
@@ -146,12 +154,12 @@ function inThreeHands(item: Item, form: Form): Addition {
       grant: { words: say('批准', 'Grant'), from: 'DECIDING', by: 'head', to: ways, when: 'answers.fits', notWhoDid, ...decided },
       refuse: { words: say('不予批准', 'Refuse'), from: 'DECIDING', by: 'head', to: 'REFUSED', form: 'reason', notWhoDid },
       distinguish: {
-        words: say('说明不是重复申请', 'Say why it is no duplicate'),
+        words: say('说明为什么仍可批准', 'Say why it can still be granted'),
         from: 'DECIDING',
         by: 'head',
         to: 'same',
-        form: 'reason',
-        most: 1,
+        form: 'despite',
+        most: 3,
         anytime: true,
         notWhoDid,
       },
@@ -408,7 +416,7 @@ export function procedureOf(item: Item): Procedure {
       ...('AT_STATION' in states && { station: { matter: 'ANY', level: 'VILLAGE', ifAny: true } }),
     },
     forms: { apply, ...forms },
-    inner: ['examination', 'again'],
+    inner: ['examination', 'again', 'despite'],
     opens: { by: 'citizen', form: 'apply', state: 'RECEIVED' },
     states,
     steps: { ...steps, ...reception.steps(among(undecided), isInstant ? ['window'] : ['window', 'department']) },

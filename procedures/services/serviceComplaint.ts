@@ -9,10 +9,11 @@ export const serviceComplaint = procedure({
   version: 1,
   words: say('办事投诉', 'Complain about a service'),
   about: say(
-    '办事被拖延、推诿、多要材料或乱收费，可以向县政务服务管理局投诉，经办单位看不到您的投诉。对答复不满意，还可以请州市复核。',
-    'If your case is delayed or passed around, or papers or money are asked beyond the guide, tell the county’s service bureau; the office that handles it cannot read this. The prefecture reviews an answer that you do not accept.',
+    '办事被拖延、推诿、多要材料或乱收费，可以向县政务服务管理局投诉。用自己的手机投诉，经办单位看不到；请窗口代写的，那个窗口看得到。对答复不满意，还可以请州市复核。',
+    'If your case is delayed or passed around, or papers or money are asked beyond the guide, tell the county’s service bureau; sent from your own phone, the office that handles it cannot read this; a counter that writes it down for you can. The prefecture reviews an answer that you do not accept.',
   ),
   basis: 'SVC-COMPLAINT',
+  apart: 'handlers',
   sides: {
     citizen: 'applicant',
     machine: 'machine',

@@ -9,6 +9,7 @@ import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, inTurn, type Node, type Services, sql, wrong } from '#platform'
 import { type Answers, belongsTo, given, peopleIn, timeOf } from '#procedures'
 import { dayOf, everywhere } from '#rules'
+import { withOneDot } from './list.ts'
 import { isUnused, leasedAt, secretOf } from './numbers.ts'
 import { definedIn, formOf, open, openedBefore } from './open.ts'
 import { casesOfPerson } from './others.ts'
@@ -126,17 +127,25 @@ async function findSame(ctx: Context, services: Keys, id: string, opening: Openi
   const now = given(form, opening.answers)
   // Papers that were sent the first time need not be brought again.
   const asked = (answers: Answers) =>
-    Object.fromEntries(Object.entries(given(form, answers)).filter(([key]) => form[key]?.type !== 'files' || key in now))
+    plainly(Object.fromEntries(Object.entries(given(form, answers)).filter(([key]) => form[key]?.type !== 'files' || key in now)))
   for (const other of alike) {
     const whole = await readShown(ctx, services, other)
     const [first] = whole.rows
-    if (first === undefined || !isDeepStrictEqual(asked(first.answers), now)) continue
+    if (first === undefined || !isDeepStrictEqual(asked(whole.life.answers), asked(now))) continue
     if (first.nodeId === at?.id) return whole
     if (at !== undefined && !isCounterOf(whole, at)) continue
     const [took] = first.nodeId === null ? [] : await findPlaces(ctx, [first.nodeId])
     if (took === undefined ? await holdsPhone(ctx, services, first.accountId, person.phone) : isCounterOf(whole, took)) return whole
   }
   return undefined
+}
+
+/** Answers without what two clerks type differently: blanks, dots, the order of what is ticked, and saying what goes without saying. */
+function plainly(said: unknown): unknown {
+  if (typeof said === 'string') return withOneDot(said)
+  if (Array.isArray(said)) return said.map((one) => JSON.stringify(plainly(one))).toSorted()
+  if (typeof said !== 'object' || said === null) return said
+  return Object.fromEntries(Object.entries(said).flatMap(([key, one]) => (key === 'by' && one === 'SELF' ? [] : [[key, plainly(one)]])))
 }
 
 /** Is this the telephone of that account? */

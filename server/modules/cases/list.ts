@@ -116,15 +116,19 @@ export function decode(cursor: string): [day: string, id: string] {
   throw wrongCursor()
 }
 
-/** 阿卜杜热合曼·买买提依明 is written with many dots: names are kept and looked for with one. */
-export const withOneDot = (name: string): string => name.trim().replaceAll(dotted, '·')
+/** 阿卜杜热合曼·买买提依明 is written with many dots: names are kept and looked for with one, and 张　三 without its blank. */
+export const withOneDot = (name: string): string =>
+  name
+    .trim()
+    .replaceAll(dotted, '·')
+    .replaceAll(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, '')
 const dotted = new RegExp(`\\s*[${nameDots}]\\s*`, 'g')
 
 /** SQL: a number that was typed, as a condition on `cases.concerned c` or on the case itself; undefined for anything else. */
 function matching({ secrets }: Pick<Services, 'secrets'>, typed: string): RawBuilder<boolean> | undefined {
   const of = (condition: RawBuilder<unknown>) =>
     sql<boolean>`exists (select from cases.concerned c where c.county = k.county and c.case_id = k.id and ${condition})`
-  const plain = typed.replaceAll(/[\s-]/g, '').toUpperCase()
+  const plain = typed.normalize('NFKC').replaceAll(/[\s-]/g, '').toUpperCase()
   if (/^\d{17}$/.test(plain)) return sql<boolean>`k.county = ${plain.slice(0, 6)} and k.number = ${plain}`
   if (/^\d{17}[\dX]$/.test(plain)) return of(sql`c.identity_hash = any(${secrets.lookups('identity', plain)}::bytea[])`)
   if (/^1\d{10}$/.test(plain)) return of(sql`c.phone_hash = any(${secrets.lookups('phone', plain)}::bytea[])`)

@@ -5,6 +5,7 @@ import { type Context, type Services, sql } from '#platform'
 import {
   after,
   type Answers,
+  childIn,
   chosenIn,
   clocksOf,
   dueHere,
@@ -89,7 +90,7 @@ export async function move(
   await Promise.all([
     setTurns(ctx, next, today, opens ? undefined : whole),
     setPlace(ctx, next),
-    ...(taken === null ? [] : [setConcerned(ctx, services, next, added[0]?.answers ?? {})]),
+    ...(taken === null ? [] : [forgetGone(ctx, whole, next), setConcerned(ctx, services, next, added[0]?.answers ?? {})]),
   ])
   tellMoved(ctx, next)
   await follows?.moved?.(ctx, services, next, added)
@@ -188,6 +189,13 @@ function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, rec
     where county = ${county} and id = ${id}`)
 }
 
+/** Somebody whom a correction took out of a case does not find it any more. */
+async function forgetGone(ctx: Context, { county, id, life }: Whole, next: Whole): Promise<void> {
+  const gone = [...peopleIn(life.answers), ...childIn(life.answers)].flatMap(([field]) => (field in next.life.answers ? [] : [field]))
+  if (gone.length > 0)
+    await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id} and field = any(${gone}::text[])`)
+}
+
 /** Whom a case is about, as it was said last. */
 export async function setConcerned(
   ctx: Context,
@@ -199,7 +207,7 @@ export async function setConcerned(
     text === '' ? { text: null, hash: null } : { text: secrets.seal(text), hash: secrets.lookup(kind, text) }
   const nothing = { text: null, hash: null }
   const concerned = [
-    ...peopleIn(answers).map(([field, { name, identityNumber, phone }]) => {
+    ...[...peopleIn(answers), ...childIn(answers)].map(([field, { name, identityNumber, phone }]) => {
       return { field, name: withOneDot(name), memberId: null, identity: sealed('identity', identityNumber), phone: sealed('phone', phone) }
     }),
     ...membersIn(answers).map(([field, { name, memberId }]) => ({ field, name, memberId, identity: nothing, phone: nothing })),

@@ -65,9 +65,10 @@ function clockInWords({ since, time, within, due, stops, stopped }: Clock, count
       en: `The clock stands still: ${stopped?.en ?? ''}. Source: ${source.en}`,
     }
   const unsure = due.provisional ? provisional : { zh: '', en: '' }
-  const spans = (to: string) => stops.map(({ from, until }) => `${from}${to}${until}`)
+  const skipped = stops.filter(({ from, until }) => from !== until)
+  const spans = (to: string) => skipped.map(({ from, until }) => `${from}${to}${until}`)
   const without =
-    stops.length === 0 ? { zh: '', en: '' } : { zh: `，${spans('至').join('、')}不计`, en: `, without ${spans(' to ').join(', ')}` }
+    skipped.length === 0 ? { zh: '', en: '' } : { zh: `，${spans('至').join('、')}不计`, en: `, without ${spans(' to ').join(', ')}` }
   const late = changesBetween(since, due.day, county)
   const changed = {
     zh: late.map(({ day, works, source: by }) => `，${day}按${by}改为${works ? '上班' : '放假'}`).join(''),
@@ -85,7 +86,7 @@ export function toldTo(whole: Whole, reader: Reader): Answers[] {
   return rows.map(({ step, answers }) => {
     if (!reader.own) return masked(whole, answers)
     if (defined.inner?.includes(defined.steps[step]?.form ?? '') === true) return {}
-    return reader.bySecret === true ? masked(whole, answers) : answers
+    return reader.bySecret === true ? masked(whole, answers) : withoutApart(whole, answers)
   })
 }
 
@@ -123,6 +124,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
   return {
     id,
     county,
+    areaCode: whole.areaCode,
     number,
     procedure: defined.code,
     version: defined.version,

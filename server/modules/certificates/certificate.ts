@@ -2,7 +2,7 @@
 import { openAnswers, type Whole } from '#cases'
 import type { certificateStatus } from '#pass'
 import { type Context, inTurn, type Sentence, sql } from '#platform'
-import { isOffice, peopleIn, permissionOf, type Side, stateOf } from '#procedures'
+import { isOffice, permissionOf, type Side, stateOf, subjectOf } from '#procedures'
 import { addDays, addMonths, dayOf } from '#rules'
 
 export interface Edition {
@@ -22,6 +22,7 @@ export interface Certificate {
   whole: Whole
   entryId: string
   title: Sentence
+  /** Whom it is of: a child, somebody who has died, or whoever asked. */
   holder: string
   /** The side of the office that issued it, and that office as it stands there now. */
   issuer: { side: string; id: string; path: string; name: string }
@@ -42,6 +43,12 @@ function issuerOf({ defined: { sides }, offices }: Whole, took: string): Certifi
   const side = standing.find((name) => decides(sides[name])) ?? standing[0] ?? ''
   const { id = '', path = '', name = '' } = offices.get(side) ?? {}
   return { side, id, path, name }
+}
+
+/** The day before the same day of that month; where it has no such day, its last. Source: 民法典 202. */
+function lastDayAfter(from: string, months: number): string {
+  const same = addMonths(from, months)
+  return same.slice(8) === from.slice(8) ? addDays(same, -1) : same
 }
 
 /** The certificate that a case has given, if it has. Writes nothing. */
@@ -70,10 +77,10 @@ export async function findCertificate(ctx: Context, whole: Whole): Promise<Certi
     whole,
     entryId: entry.id,
     title: paper,
-    holder: peopleIn(life.answers)[0]?.[1].name ?? '',
+    holder: subjectOf(life.answers)?.[1].name ?? '',
     issuer,
     validFrom: entry.on,
-    validUntil: validMonths === undefined ? null : addDays(addMonths(entry.on, validMonths), -1),
+    validUntil: validMonths === undefined ? null : lastDayAfter(entry.on, validMonths),
     earlier: editions.slice(0, -1),
     present: isOver ? { ...last, state: 'TAKEN_BACK', endedOn: whole.closedOn, reason } : last,
   }

@@ -257,6 +257,7 @@ test('the people of the demo can sign in and act in the post they are offered wi
     '孙国良 CASE_OFFICER',
     '周文 CASE_OFFICER',
     '和志明 AGENCY_HEAD',
+    '白永康 CASE_OFFICER',
     '杨立新 AGENCY_HEAD',
     '和春梅 AGENCY_HEAD',
     '孙静 SECURITY_ADMIN',

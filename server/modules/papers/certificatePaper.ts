@@ -56,7 +56,7 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
   const isDecision = ruling !== undefined || /(决定|裁决)书$/.test(title)
   const again = `第${present.edition - 1}次，${dayInWords(dayOfMoment(present.issuedAt))}；以前所发的作废`
   const facts = [
-    [isDecision ? '申请人' : '持证人', holder],
+    [isDecision || holder !== person?.name ? '申请人' : '持证人', person?.name ?? ''],
     ['身份证号', person === undefined ? '' : maskIdentity(person.identityNumber)],
     ['事项', whole.words.zh === title ? '' : whole.words.zh],
     ...certified(whole, known),

@@ -13,6 +13,8 @@ export interface Fonts {
   bold: Buffer
   /** The slice with a character that the others lack; undefined where they have it, or nobody does. */
   sliceWith: (character: string) => Slice | undefined
+  /** The text with `[U+30EDD]` for each letter that no font has: an empty box would be any name. */
+  spelt: (text: string) => string
 }
 
 export interface Slice {
@@ -41,7 +43,12 @@ export function fonts(): Promise<Fonts> {
         const name = ranges.find(({ from, to }) => point >= from && point <= to)?.name
         return name === undefined ? undefined : { name, font: () => unpack(readFileSync(join(slices, name))) }
       }
-      return { regular, bold, sliceWith }
+      const spelt = (text: string) =>
+        text.replaceAll(/[\p{L}\p{Co}\p{Cn}]/gu, (letter) => {
+          const point = letter.codePointAt(0) ?? 0
+          return common.hasGlyphForCodePoint(point) || sliceWith(letter) ? letter : `[U+${point.toString(16).toUpperCase()}]`
+        })
+      return { regular, bold, sliceWith, spelt }
     },
   )
   return reading

@@ -23,7 +23,12 @@ export class Pen {
   }
 
   lines(runs: readonly Run[], size: number, width: number, indent = 0): Line[] {
-    return breakLines(runs, width, this.measure(size), indent)
+    return breakLines(
+      runs.map((run) => ({ ...run, text: this.#fonts.spelt(run.text) })),
+      width,
+      this.measure(size),
+      indent,
+    )
   }
 
   measure(size: number): Measure {

@@ -62,10 +62,14 @@ export async function openOrder(
 
 /** What whoever rated reads of it: where it stands, and the answer. */
 export async function followOrder(ctx: Context, keys: Keys, id: string): Promise<ReturnsOf<typeof getRating>['order']> {
-  const { defined, life, offices, closedOn } = await readCase(ctx, keys, id)
+  const { defined, life, offices, closedOn, county } = await readCase(ctx, keys, id)
   const { answer } = life.answers
+  // It may have gone to whoever stands above.
+  const asked = await ctx.find(sql<{ name: string }>`
+    select g.name from cases.turn t join agencies.agency g on g.id = t.node_id
+    where t.county = ${county} and t.case_id = ${id} and t.done_on is null order by t.since, length(t.path) desc limit 1`)
   return {
-    office: offices.get(['APPEALED', 'EXCLUDED'].includes(stateOf(life)) ? 'judge' : 'office')?.name ?? '',
+    office: (asked ?? offices.get(stateOf(life) === 'EXCLUDED' ? 'judge' : 'office'))?.name ?? '',
     stateWords: defined.states[stateOf(life)]?.words ?? defined.words,
     due: closedOn === null ? (dueHere(defined, life)?.day ?? null) : null,
     answer: typeof answer === 'string' ? answer : null,

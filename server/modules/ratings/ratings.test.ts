@@ -290,7 +290,7 @@ test('one thing in life is rated as a whole and saves by its parts; the bureau t
   const foreign = await resident.refusal(putMyRating, { params, body: { level: 'BAD', officeId: lone.organisationId } })
   expect(foreign.fields).toMatchObject([{ path: 'body.officeId' }])
   const { order } = await resident.call(putMyRating, { params, body: { level: 'BAD', officeId: officer.organisationId } })
-  expect(order?.office).toBe('金平县卫生健康局')
+  expect(order?.office).toBe('金平县人民政府')
   expect([...(await officer.waiting()), ...(await head.waiting())]).toEqual([])
 
   await (await served(centre)).rate({ level: 'BAD', officeId: centre.organisationId })

@@ -44,7 +44,9 @@ export async function findServed(ctx: Context, keys: Keys, whole: Whole): Promis
   const rated = await ctx.find(sql`select from cases.case k where k.county = ${county} and k.id = ${id} and ${isRated}`)
   if (rated === undefined || closedOn === null || whole.key === undefined) return undefined
   const rows = [...whole.rows]
-  for (const part of await ctx.query(sql<{ id: string }>`select id from cases.case where county = ${county} and about_id = ${id}`))
+  for (const part of await ctx.query(
+    sql<{ id: string }>`select id from cases.case where county = ${county} and about_id = ${id} and starts_with(procedure, 'service.')`,
+  ))
     rows.push(...(await readCase(ctx, keys, part.id)).rows)
   const acts = rows.filter(({ nodeId, accountId }) => nodeId !== null && accountId !== null)
   const officeIds = [...new Set([receivedBy, ...acts.flatMap(({ nodeId }) => nodeId ?? [])])]

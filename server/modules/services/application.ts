@@ -1,16 +1,33 @@
 /** What is checked when an item is applied for or the application is corrected, beyond what its form can say. */
-import type { Consequences } from '#cases'
+import { isDeepStrictEqual } from 'node:util'
+import type { Consequences, EntryRow, Whole } from '#cases'
 import { wrong } from '#platform'
-import { ageOn, type Answers, dueAfter, isPerson, peopleIn, timeOf } from '#procedures'
+import { ageOn, type Answers, dueAfter, given, isPerson, peopleIn, timeOf } from '#procedures'
 import { findItem, findLife, versionsOf } from '#procedures/definitions'
 import { dayOf } from '#rules'
-import { refuseByEarlier } from './earlier.ts'
+import { refuseByEarlier, refuseErasing, seenAgainst } from './earlier.ts'
 import { actByMandate } from './mandates.ts'
 
 /** Source: 民法典 17. */
 const ofAge = 18
 
 const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.answers.${key}`, zh, en)
+
+const longestName = 60
+
+/** What no certificate may say. @throws DomainError INVALID at the question */
+function refuseImpossible(answers: Answers, on: string): void {
+  const { applicant, deceased, diedOn, childBorn, childName } = answers
+  const [unborn] = peopleIn(answers).find(([, { identityNumber }]) => ageOn(identityNumber, on) < 0) ?? []
+  if (unborn !== undefined)
+    throw amiss(unborn, '身份证号里的出生日期还没到，请核对。', 'The birthday in this number is still to come; check it.')
+  if (isPerson(deceased) && typeof diedOn === 'string' && ageOn(deceased.identityNumber, diedOn) < 0)
+    throw amiss('diedOn', '早于逝者身份证号里的出生日期，请核对。', 'This is before the birthday in their identity number; check both.')
+  if (isPerson(applicant) && typeof childBorn === 'string' && ageOn(applicant.identityNumber, childBorn) < 0)
+    throw amiss('childBorn', '早于申请人的出生日期，请核对年份。', 'This is before the applicant was born; check the year.')
+  if (typeof childName === 'string' && childName.length > longestName)
+    throw amiss('childName', `姓名最多${longestName}个字。`, `A name has at most ${longestName} characters.`)
+}
 
 /** @throws DomainError INVALID at the question */
 function refuseUnfit(answers: Answers, areaCode: string, on: string): void {
@@ -19,6 +36,7 @@ function refuseUnfit(answers: Answers, areaCode: string, on: string): void {
   const twice = people.find(([, one], n) => people.slice(0, n).some(([, other]) => other.identityNumber === one.identityNumber))
   if (twice !== undefined)
     throw amiss(twice[0], '这个身份证号前面已经填过，这里应当是另一个人。', 'This number was given above; here it is another person’s.')
+  refuseImpossible(answers, on)
   if (isPerson(proxy) && ageOn(proxy.identityNumber, on) < ofAge)
     throw amiss('proxy', '代办的人要年满18岁。', 'Whoever asks for another is 18 or older.')
   if (isPerson(applicant) && !isPerson(proxy) && ageOn(applicant.identityNumber, on) < ofAge)
@@ -63,13 +81,32 @@ function refuseOutOfUse(code: string, version: number, on: string, at: string, w
     throw wrong('INVALID', 'body.version', '这件事的办理办法已经更新，请重新打开再填。', 'This procedure has changed; open it again.')
 }
 
+/** There is one correction. At a counter papers may have been handed over; from a phone, nothing changed means nothing came. @throws DomainError INVALID */
+function refuseUnchanged({ defined, rows: [first] }: Whole, [taken]: readonly EntryRow[]): void {
+  const form = defined.forms[defined.opens.form] ?? {}
+  if (
+    taken?.step !== 'correct' ||
+    taken.nodeId !== null ||
+    !isDeepStrictEqual(given(form, taken.answers), given(form, first?.answers ?? {}))
+  )
+    return
+  throw amiss(
+    'scans' in form ? 'scans' : 'applicant',
+    '还没有改动。补正只有一次：请传上缺的材料，或改正填错的地方。',
+    'Nothing has changed yet. There is one correction: add what is missing, or mend what is wrong.',
+  )
+}
+
 export const ofApplications: Partial<Consequences> = {
   opens(_ctx, { demo }, { defined, areaCode = '', atOffice, on }, said) {
     refuseOutOfUse(defined.code, defined.version, on, areaCode.slice(0, 6), demo)
     refuseUnfit(said, areaCode, on)
     return Promise.resolve({ ...supplyBy(said, areaCode, on), ...(!atOffice && { unproven: 'SAID' }) })
   },
-  brings(ctx, { areaCode, life }, step, said) {
+  erased: refuseErasing,
+  brings(ctx, whole, step, said) {
+    const { areaCode, life } = whole
+    if (step === 'distinguish') return seenAgainst(ctx, whole)
     if (step !== 'correct') return Promise.resolve({})
     const [before, now] = [life.answers['applicant'], said['applicant']]
     const on = dayOf(ctx.now)
@@ -85,6 +122,7 @@ export const ofApplications: Partial<Consequences> = {
     return Promise.resolve({ ...supplyBy(said, areaCode, on), ...Object.fromEntries(stays) })
   },
   async moved(...step) {
+    refuseUnchanged(step[2], step[3])
     await refuseByEarlier(...step)
     await actByMandate(...step)
   },

@@ -2,46 +2,76 @@
 import { casesOfPerson, type Consequences, type Whole } from '#cases'
 import { numberInParts } from '#contract/cases'
 import { cannot, type Context, inTurn, type RawBuilder, sql } from '#platform'
-import { isPerson, timeOf } from '#procedures'
+import { type Answers, subjectOf, timeOf } from '#procedures'
 import { findItem } from '#procedures/definitions'
 import { addDays, dayOf } from '#rules'
 
-const granted = ['GRANTED', 'AT_STATION', 'ISSUED', 'DELIVERED', 'KEPT', 'CHECKING', 'DOUBTED', 'CONFIRMED']
-
-/** @throws DomainError WRONG_STATE, which takes the step back */
-export const refuseByEarlier: Consequences['moved'] = async (ctx, { secrets }, whole, [taken]) => {
-  const { applicant } = whole.life.answers
-  const onPromise = taken?.step === 'accept' && taken.state === 'CHECKING'
-  if (!isPerson(applicant) || !(onPromise || taken?.step === 'grant')) return
-  const hashes = secrets.lookups('identity', applicant.identityNumber)
-  // Two heads who grant at the same moment: the second sees the first.
-  await inTurn(ctx, `grant ${whole.procedure} ${hashes[0]?.toString('hex')}`)
-  const numbers = async (which: RawBuilder<unknown>) => {
-    const found = await casesOfPerson(ctx, sql`${hashes}::bytea[]`, sql`c.field = 'applicant' and k.id <> ${whole.id} and ${which}`)
-    return found.map(({ number }) => numberInParts(number)).join('、')
-  }
-  if (onPromise && (await numbers(sql`k.state = 'REVOKED' and k.closed_on >= ${back(ctx, whole, 'untrue')}`)) !== '')
-    throw cannot(
-      'WRONG_STATE',
-      '申请人曾因承诺不实被撤销，暂不适用告知承诺。请用“按一般程序受理”。',
-      'An earlier promise of theirs was untrue, so nothing is granted on their word for now. Use “Accept the usual way”.',
-    )
-  if (whole.rows.some(({ step }) => step === 'distinguish')) return
-  // Money is asked about for longer; anything else only where both ran side by side.
-  const since = findItem(whole.procedure, whole.version)?.pays ? back(ctx, whole, 'paid') : whole.openedOn
-  const twins = await numbers(
-    sql`k.procedure = ${whole.procedure} and k.state = any(${granted}::text[]) and coalesce(k.closed_on, 'infinity') >= ${since}`,
-  )
-  if (twins === '') return
-  throw cannot(
-    'WRONG_STATE',
-    `这个人的同一事项已经批准过（${twins}）。${onPromise ? '请用“按一般程序受理”，或不予受理' : '重复的请不予批准；不是同一件的，先办“说明不是重复申请”'}。`,
-    `The same was granted to this person already (${twins}). ${onPromise ? 'Accept it the usual way, or not at all' : 'Refuse it, or first use “Say why it is no duplicate”'}.`,
-  )
-}
+const isGranted = sql`k.state in ('GRANTED', 'AT_STATION', 'ISSUED', 'DELIVERED', 'KEPT', 'CHECKING', 'DOUBTED', 'CONFIRMED')`
 
 /** The first day that is looked back on. */
-function back({ now }: Context, { county: at }: Whole, what: 'untrue' | 'paid'): string {
+function back({ now }: Context, at: string, what: 'untrue' | 'paid'): string {
   const on = dayOf(now)
   return addDays(on, -timeOf(`SVC-EARLIER.${what}`, { on, at }).n)
+}
+
+const hashIn = ({ county, id }: Whole, field: string) =>
+  sql<{ hash: Buffer }>`select identity_hash as hash from cases.concerned where county = ${county} and case_id = ${id} and field = ${field}`
+
+async function numbersOf(ctx: Context, whole: Whole, field: string, which: RawBuilder<unknown>): Promise<string[]> {
+  const found = await casesOfPerson(ctx, sql`array(${hashIn(whole, field)})`, sql`k.id <> ${whole.id} and ${which}`)
+  return found.map(({ number }) => numberInParts(number))
+}
+
+/** Numbers of the cases that speak against a grant: the same was granted for the same child, deceased or applicant, or the applicant's death was certified. */
+async function against(ctx: Context, whole: Whole): Promise<{ twins: string[]; deaths: string[] }> {
+  const [field = ''] = subjectOf(whole.life.answers) ?? []
+  // Two heads who grant at the same moment: the second sees the first.
+  await inTurn(ctx, `grant ${whole.procedure} ${(await ctx.find(hashIn(whole, field)))?.hash.toString('hex')}`)
+  // Money is asked about for longer; anything else only where both ran side by side.
+  const since = findItem(whole.procedure, whole.version)?.pays ? back(ctx, whole.county, 'paid') : whole.openedOn
+  const isTwin = sql`c.field = ${field} and k.procedure = ${whole.procedure} and ${isGranted} and coalesce(k.closed_on, 'infinity') >= ${since}`
+  return {
+    twins: await numbersOf(ctx, whole, field, isTwin),
+    deaths: await numbersOf(ctx, whole, 'applicant', sql`c.field = 'deceased' and ${isGranted}`),
+  }
+}
+
+/** What a head has seen when they say why it is granted all the same; whatever comes later is asked about again. @throws DomainError WRONG_STATE */
+export async function seenAgainst(ctx: Context, whole: Whole): Promise<Answers> {
+  const seen = Object.values(await against(ctx, whole)).flat()
+  if (seen.length > 0) return { despite: seen.join('、') }
+  throw cannot('WRONG_STATE', '没有查到重复的办件，可以直接决定。', 'No other case speaks against it; just decide.')
+}
+
+/** @throws DomainError WRONG_STATE, which takes the step back */
+export const refuseByEarlier: Consequences['moved'] = async (ctx, _keys, whole, [taken]) => {
+  const onPromise = taken?.step === 'accept' && taken.state === 'CHECKING'
+  if (!onPromise && taken?.step !== 'grant') return
+  const wasUntrue = sql`c.field = 'applicant' and k.state = 'REVOKED' and k.closed_on >= ${back(ctx, whole.county, 'untrue')}`
+  const untrue = onPromise ? await numbersOf(ctx, whole, 'applicant', wasUntrue) : []
+  const { twins, deaths } = await against(ctx, whole)
+  const { despite = '' } = whole.life.answers as { despite?: string }
+  const why = [
+    { numbers: untrue, zh: '申请人曾因承诺不实被撤销', en: 'An earlier promise of theirs was untrue' },
+    { numbers: deaths, zh: '申请人已经办过身后事', en: 'The applicant is on record as deceased' },
+    { numbers: twins, zh: '同一个人的同一事项已经批准过', en: 'The same was granted for this person already' },
+  ].find(({ numbers }) => numbers.some((number) => !despite.includes(number)))
+  if (why === undefined) return
+  const [zh, en] = onPromise
+    ? ['请用“按一般程序受理”，或不予受理', 'Use “Accept the usual way”, or do not accept it']
+    : ['请不予批准，或先办“说明为什么仍可批准”', 'Refuse it, or first use “Say why it can still be granted”']
+  throw cannot('WRONG_STATE', `${why.zh}（${why.numbers.join('、')}）。${zh}。`, `${why.en} (${why.numbers.join(', ')}). ${en}.`)
+}
+
+/** What is still looked back on is not erased: that would open the way to a second payment. @throws DomainError WRONG_STATE */
+export const refuseErasing: Consequences['erased'] = async (ctx, { county, id }) => {
+  const { procedure, version, paid, untrue } = await ctx.get(sql<{ procedure: string; version: number; paid: boolean; untrue: boolean }>`
+    select procedure, version, ${isGranted} and closed_on >= ${back(ctx, county, 'paid')} as paid,
+      state = 'REVOKED' and closed_on >= ${back(ctx, county, 'untrue')} as untrue from cases.case k where county = ${county} and id = ${id}`)
+  if (untrue || (paid && findItem(procedure, version)?.pays))
+    throw cannot(
+      'WRONG_STATE',
+      '发过钱或因承诺不实撤销的办件，还要用来核对新的申请，核对期过后才能删除。',
+      'New applications are still compared with what was paid, or revoked as untrue; erase it once that time is over.',
+    )
 }

@@ -152,8 +152,9 @@ describe('an item that takes its time', () => {
   })
 
   test('is done on the spot where the item is instant', async () => {
-    const id = await at.station.open('service.residence-proof', { applicant: person('白阿妹'), purpose: '孩子入学' }, village)
+    const id = await at.station.open('service.residence-proof', { applicant: person('白\u{30edd}'), purpose: '孩子入学' }, village)
     await at.station.take(id, 'issue')
+    expect(await lastPaper(at.station, id), 'a letter that no font has').toContain('白[U+30EDD]')
     expect(await read(at.station, id)).toMatchObject({ end: 'done', entries: [{}, { paper: { zh: '在本村居住情况证明' } }] })
   })
 
@@ -231,7 +232,7 @@ test('a department’s own system, down when the case came, finds it afterwards,
   await at.window.take(caseId, 'accept')
   await place.catchUp()
   const { items } = await at.civilHead.person.call(partners.listDeliveries, { params: system.params })
-  expect(items.filter(({ subject }) => subject === number)).toMatchObject([{ type: 'yigongli.case.moved', state: 'WAITING' }])
+  expect(items.find(({ subject }) => subject === number)).toMatchObject({ type: 'yigongli.case.moved', state: 'WAITING' })
   expect((await place.stranger.call(partners.listGivenCases, { secret: system.secret })).items).toMatchObject([{ id: caseId }])
   expect(await place.stranger.call(partners.getGivenCase, asked)).toMatchObject({ answers, entries: 2 })
   expect((await place.stranger.refusal(partners.getGivenCase, { ...asked, secret: other.secret })).code).toBe('NOT_FOUND')
@@ -272,6 +273,12 @@ test('a complaint goes to the bureau, which may then read the case; its office l
   expect(await read(above, running.id)).toMatchObject({ state: 'STOPPED' })
   await above.take(caseId, 'review', { answer: '重新受理' })
   expect(await own(caseId)).toMatchObject({ end: 'done' })
+  expect(await hidden(bureau, running.id), 'once it is over').toBe('NOT_FOUND')
+  const privately = { params: { caseId: randomUUID() }, body: opening('service-complaint', about(others.number)) }
+  expect((await at.window.person.refusal(cases.openMyCase, privately)).fields[0]?.path).toBe('body.answers.number')
+  const written = await at.window.open('service-complaint', about(running.number), village)
+  expect(await hidden(at.window, written), 'who handled it').toBe('NOT_FOUND')
+  expect(await at.colleague.refused(written, 'withdraw')).toContain('本人撤回')
   await at.window.take(others.id, 'stop', { reason: '不办了' })
 })
 
@@ -307,7 +314,8 @@ describe('what an attack found', () => {
       body: { step: 'correct', answers: { ...said }, seen: 2 },
     })
     expect((await resident.refusal(cases.moveMyCase, correct(forAllowance()))).fields[0]?.path).toBe('body.answers.applicant')
-    await resident.call(cases.moveMyCase, correct(answers))
+    expect((await resident.refusal(cases.moveMyCase, correct(answers))).fields[0]?.message).toContain('还没有改动')
+    await resident.call(cases.moveMyCase, correct({ ...answers, account: '6230000000005678' }))
     expect((await read(at.window, caseId)).entries.map((entry) => entry.answers['unproven'])).toEqual(['SAID', undefined, 'SAID'])
   })
 
@@ -340,8 +348,62 @@ describe('what an attack found', () => {
     const [second = '', ...left] = ids.filter((_, n) => tried[n]?.status === 'rejected')
     expect(left).toHaveLength(1)
     expect(await at.civilHead.refused(second, 'grant', { amount: 5000 })).toContain('已经批准过')
-    await at.civilHead.take(second, 'distinguish', { reason: '满90岁，提高标准' })
+    await at.civilHead.take(second, 'distinguish', { difference: '满90岁，提高标准' })
     await at.civilHead.take(second, 'grant', { amount: 10_000 })
+    const erasing = { params: { organisationId: at.chief.organisationId, caseId: second }, purpose: '本人要求删除' }
+    if ((await read(at.chief, second)).end === null) await at.station.take(second, 'handAtStation')
+    expect((await at.chief.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
+  })
+
+  test('one child is certified once, whichever parent asks; its twin is another child', async () => {
+    const examined = async (applicant: object, childName: string) => {
+      const id = await at.station.open(
+        'service.birth-certificate',
+        { applicant, childName, childBorn: today(), childSex: 'MALE', delivery: 'WINDOW' },
+        village,
+      )
+      await at.window.take(id, 'accept')
+      await at.health.take(id, 'examine', { fits: true })
+      return id
+    }
+    const mother = person('周阿妈', '19980102')
+    const [first, twin, byFather] = [
+      await examined(mother, '周大双'),
+      await examined(mother, '周小双'),
+      await examined(person('周阿爸'), '周　大双'),
+    ]
+    expect(await at.healthHead.refused(byFather, 'distinguish', { difference: '先写好' })).toContain('没有查到')
+    for (const id of [first, twin]) await at.healthHead.take(id, 'grant')
+    expect(await at.healthHead.refused(byFather, 'grant')).toContain('已经批准过')
+    const { items } = await at.station.person.call(cases.listCases, {
+      params: { organisationId: at.station.organisationId },
+      query: { q: '周大双' },
+    })
+    expect(items.map(({ id }) => id).toSorted()).toEqual([first, byFather].toSorted())
+  })
+
+  test('what cannot be is refused at its question', async () => {
+    const died = { applicant: person('李大'), deceased: person('李老爹'), diedOn: '1926-03-01', delivery: 'WINDOW' }
+    const born = { applicant: person('李大'), childName: '甲', childBorn: today(), childSex: 'MALE', delivery: 'WINDOW' }
+    for (const [key, procedure, answers] of [
+      ['diedOn', 'service.death-certificate', died],
+      ['childBorn', 'service.birth-certificate', { ...born, childBorn: '1926-03-01' }],
+      ['childName', 'service.birth-certificate', { ...born, childName: '甲'.repeat(61) }],
+      ['applicant', allowance, forAllowance({ applicant: person('未生', '20400102'), by: 'FAMILY', proxy: person('李大') })],
+    ] as const)
+      expect((await refusedAt(at.window, opening(procedure, answers)))?.path).toBe(`body.answers.${key}`)
+  })
+
+  test('counters join by what a case says now, however it was typed; whom a correction took out does not find it', async () => {
+    const applicant = person('岩温·罕')
+    const id = await at.station.open(allowance, forAllowance({ applicant, by: 'FAMILY', proxy: person('玉代办') }), village)
+    await at.window.take(id, 'return', { what: '本人来办' })
+    await at.station.take(id, 'correct', forAllowance({ applicant }))
+    const again = forAllowance({ applicant: { ...applicant, name: '岩温•罕 ' }, by: 'SELF' })
+    const params = { organisationId: at.window.organisationId }
+    const body = { ...opening(allowance, again), deviceAt: new Date().toISOString() }
+    expect((await at.window.person.call(cases.openCase, { params: { ...params, caseId: randomUUID() }, body })).id).toBe(id)
+    expect((await at.window.person.call(cases.listCases, { params, query: { q: '玉代办' } })).items).toEqual([])
   })
 
   test('a death certificate names who died, in whatever order the answers came', async () => {
@@ -350,6 +412,10 @@ describe('what an attack found', () => {
     await at.window.take(id, 'accept')
     await decide(id, at.window, at.chief)
     expect(await lastPaper(at.chief, id)).toMatch(/李大.*李老爹/s)
+    const posthumous = await at.station.open(allowance, forAllowance({ applicant: answers.deceased }), village)
+    await at.window.take(posthumous, 'accept')
+    await at.civil.take(posthumous, 'examine', { fits: true })
+    expect(await at.civilHead.refused(posthumous, 'grant', { amount: 5000 })).toContain('身后事')
   })
 })
 

@@ -44,6 +44,9 @@ export const ofAppointments: Partial<Consequences> = {
     if (!books)
       throw wrong('INVALID', 'body.answers.station', '这里不接受网上预约，请打电话问一问。', 'No time can be booked here; ring and ask.')
     refuseClosed(day, openFrom(day))
+    // When an afternoon ends, each station says in words alone.
+    if (half === 'MORNING' && ctx.now >= new Date(`${day}T12:00:00+08:00`))
+      throw wrong('INVALID', 'body.answers.half', '这个半天已经过去了，请换个时间。', 'This half day is over; choose another.')
     if (!atOffice) await refuseHoarding(ctx, station.entryId, day)
     if (first || places === null) return {}
     await inTurn(ctx, `appointment ${station.entryId} ${day}`)

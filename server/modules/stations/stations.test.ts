@@ -62,6 +62,13 @@ const booking = (more: object) => ({
   body: { procedure: 'appointment', version: 1, answers: { station, who: '李阿香', first: false, day: today, half: 'MORNING', ...more } },
 })
 
+test('a morning that is over is not booked', async () => {
+  setClock(`${today}T12:30:00+08:00`)
+  const { fields } = await resident.refusal(openMyCase, booking({}))
+  setClock(`${today}T10:00:00+08:00`)
+  expect(fields[0]?.message).toContain('已经过去')
+})
+
 test('a half day has its places, also on a Sunday, and beyond them room for the old and the disabled', async () => {
   const day = addDays(today, 7 - new Date(today).getUTCDay())
   const four = Array.from({ length: 4 }, () => booking({ day }))

@@ -84,10 +84,10 @@ function Applying({ guide, about, from }: { guide: Guide; about: ReturnsOf<typeo
     return {
       caseId,
       place: area === undefined ? place : { code: area, name: '' },
-      answers: { ...answers, ...(situations && { situations }), ...(number && { number }) },
+      answers: { ...answers, ...(situations && { situations }) },
     }
   })
-  const known = from?.known ?? knownFrom(about, guide.code)
+  const known = from?.known ?? (number === undefined ? knownFrom(about, guide.code) : { number })
   const [secret] = useState(newSecret)
   const change = (next: Draft) => {
     opening.reset()

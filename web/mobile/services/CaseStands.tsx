@@ -142,9 +142,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
       {children}
       {mayComplain && (
         <p className="note">
-          <Link href={`/services/service-complaint/apply?area=${whole.county}000000&number=${number}`}>
-            {t('mobile.services.complain')}
-          </Link>
+          <Link href={`/services/service-complaint/apply?area=${whole.areaCode}&number=${number}`}>{t('mobile.services.complain')}</Link>
         </p>
       )}
     </>
