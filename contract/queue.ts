@@ -3,7 +3,7 @@
  * Source of the order: rule QUEUE-ORDER.
  */
 import type { BodyOf, ReturnsOf } from './operation.ts'
-import { type callTicket, type getQueue, lanes, mostTaken, type putQueue, type putTicket } from './stations.ts'
+import { type callTicket, type getQueue, lanes, mostCalls, mostTaken, type putQueue, type putTicket } from './stations.ts'
 
 export type Queue = ReturnsOf<typeof getQueue>
 export type QueueDay = BodyOf<typeof putQueue>
@@ -71,6 +71,16 @@ export const onDay = (kept: Kept, day: string): Queue =>
 export const withCopy = (kept: Kept, brought: QueueDay): Queue =>
   shown(brought.day === kept.today.day && brought.taken >= kept.today.taken ? { ...kept, today: brought } : kept)
 
+/** More than any day without a network brings, and few enough that half of the numbers are left and those who wait can be called through. */
+const mostBrought = { taken: mostTaken / 2, tickets: 200 }
+
+/** `withCopy` for what somebody hands back: beyond `mostBrought` a copy adds no more than one ticket would, or it changes nothing. */
+export const withBrought = (kept: Kept, brought: QueueDay): Queue =>
+  brought.taken > Math.max(mostBrought.taken, kept.today.taken + 1) ||
+  brought.tickets.length > Math.max(mostBrought.tickets, kept.today.tickets.length + 1)
+    ? shown(kept)
+    : withCopy(kept, brought)
+
 /** The next number of the day; for the same id the same one, until it has been served. @returns undefined when all are taken */
 export function withTicket(kept: Kept, id: string, lane: Ticket['lane']): [Queue, ReturnsOf<typeof putTicket>] | undefined {
   const { today } = kept
@@ -89,7 +99,7 @@ export function withCall(kept: Kept, { act, desk, number }: BodyOf<typeof callTi
     shown({ ...kept, today: { ...today, ahead, tickets: today.tickets.flatMap(change) } })
   if (act === 'BACK') return each((one) => (one.number === number && one.state === 'MISSED' ? { ...one, state: 'WAITING' } : one))
   if ((today.tickets.find((one) => one.desk === desk)?.number ?? null) !== number) return shown(kept)
-  if (act === 'AGAIN') return each((one) => (one.desk === desk ? { ...one, calls: one.calls + 1 } : one))
+  if (act === 'AGAIN') return each((one) => (one.desk === desk ? { ...one, calls: Math.min(one.calls + 1, mostCalls) } : one))
   const [next] = orderOf(kept)
   return each((one) => {
     if (one.desk === desk) return act === 'SKIP' ? { ...one, state: 'MISSED', desk: null, calls: 0 } : []

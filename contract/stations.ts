@@ -25,7 +25,9 @@ export const ticketStates = vocabulary({
 })
 export const mostDesks = 9
 /** Numbers of one day. */
-export const mostTaken = 999
+export const mostTaken = 2000
+/** Calls of one number are counted no further. */
+export const mostCalls = 1_000_000
 
 const TicketNumber = z.int().min(1).max(9999)
 const Desk = z.int().min(1).max(mostDesks)
@@ -79,7 +81,7 @@ const Ticket = z.strictObject({
   lane: z.enum(lanes),
   state: z.enum(ticketStates),
   desk: Desk.nullable(),
-  calls: z.int().min(0).max(1_000_000),
+  calls: z.int().min(0).max(mostCalls),
 })
 
 /** The queue of one day, whole: whoever has it can go on without a network (queue.ts). */
@@ -128,7 +130,7 @@ export const getQueue = operation({
   returns: Queue,
 })
 
-/** It takes the place of today's queue, unless that has given more numbers. One of another day changes nothing. */
+/** It takes the place of today's queue, unless that has given more numbers. One of another day changes nothing, nor one that leaps further than a day goes (queue.ts). */
 export const putQueue = operation({
   id: 'stations.putQueue',
   method: 'PUT',

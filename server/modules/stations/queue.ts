@@ -1,6 +1,6 @@
-/** The queue of one counter today. Nothing here is an event or audited: their times would tell how long a clerk took over each person. */
+/** The queue of one counter today. No ticket and no call is an event or audited: their times would tell how long a clerk took over each person. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { allTaken, callsOf, type Queue, type QueueDay, shown, withCall, withCopy, withTicket } from '#contract/queue'
+import { allTaken, callsOf, type Queue, type QueueDay, shown, withBrought, withCall, withTicket } from '#contract/queue'
 import type * as contract from '#contract/stations'
 import { type Context, DomainError, insert, inTurn, type Node, sql } from '#platform'
 import { dayOf, rule } from '#rules'
@@ -66,5 +66,13 @@ export async function putTicket(
 export const callTicket = async (ctx: Context, station: Station, call: BodyOf<typeof contract.callTicket>): Promise<Queue> =>
   keep(ctx, station, withCall(await getInTurn(ctx, station), call))
 
-export const putQueue = async (ctx: Context, station: Station, brought: QueueDay): Promise<Queue> =>
-  keep(ctx, station, withCopy(await getInTurn(ctx, station), brought))
+/** Audited when more numbers came or went than by one key at a desk. A station node sends a copy after each key, and those are not. */
+export async function putQueue(ctx: Context, station: Station, brought: QueueDay): Promise<Queue> {
+  const before = await getInTurn(ctx, station)
+  const queue = withBrought(before, brought)
+  const gone = before.today.tickets.filter(({ id }) => !queue.today.tickets.some((one) => one.id === id)).length
+  const come = queue.today.taken - before.today.taken
+  if (Math.max(come, gone) > 1)
+    ctx.audit({ operation: 'stations.putQueue', county: station.county, subjectId: station.id, rows: come + gone })
+  return keep(ctx, station, queue)
+}

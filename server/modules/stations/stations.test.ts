@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#agencies'
 import { getCase, getMyCase, listCases, listOpenable, moveMyCase, openCase, openMyCase } from '#contract/cases'
 import type { BodyIn } from '#contract/operation'
-import { inOrder, type Waiting } from '#contract/queue'
+import { inOrder, type QueueDay, type Waiting } from '#contract/queue'
 import { putEntry } from '#contract/registers'
 import * as contract from '#contract/stations'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
@@ -159,6 +159,19 @@ test('the queue: who goes first, twice at most; a call sent twice skips nobody; 
     ctx.query(sql`select 'ticket' from stations.ticket union all select operation from platform.audit where operation like 'stations.%'`),
   )
   expect(left).toEqual([])
+})
+
+test('no copy that is handed back spoils the day; one that does more than a key at a desk is audited', async () => {
+  const put = async (taken: number, tickets: QueueDay['tickets'] = []) =>
+    (await clerk.person.call(contract.putQueue, { params, body: { day: today, taken, ahead: 0, tickets } })).today.taken
+  const ticket = (number: number) => ({ id: randomUUID(), number, lane: 'USUAL', state: 'WAITING', desk: null, calls: 0 }) as const
+  await put(6, [{ ...ticket(6), state: 'CALLED', desk: 1, calls: 1_000_000 }])
+  expect((await call('AGAIN', 6)).called).toMatchObject([{ number: 6 }])
+  const crowd = Array.from({ length: 999 }, (_, n) => ticket(n + 1))
+  expect([await put(contract.mostTaken), await put(999, crowd), await put(999)]).toEqual([6, 6, 999])
+  expect(await take('USUAL')).toEqual({ number: 1000, ahead: 0 })
+  const audited = await place.inside((ctx) => ctx.query(sql`select operation from platform.audit where operation like 'stations.%'`))
+  expect(audited).toHaveLength(1)
 })
 
 test('whoever waits is called within a bound, whoever comes after them', () => {
