@@ -80,6 +80,16 @@ export function readJson(bytes: Buffer): unknown {
   return keepable(value)
 }
 
+/** The protected header of a compact JWS or JWE, read as a body is; undefined where it cannot be. Nothing in it is verified. */
+export function findHeader(compact: string): Record<string, unknown> | undefined {
+  try {
+    const header = readJson(Buffer.from(compact.split('.', 1)[0] ?? '', 'base64url'))
+    return typeof header === 'object' && header !== null ? (header as Record<string, unknown>) : undefined
+  } catch {
+    return undefined
+  }
+}
+
 /** Reads application/x-www-form-urlencoded; a name that comes twice gives a list. @throws DomainError INVALID */
 export const readForm = (bytes: Buffer | undefined): unknown => keepable(parse(bytes?.toString('utf8') ?? ''))
 

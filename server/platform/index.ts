@@ -2,7 +2,7 @@
 export { type Agreement, decide, listAgreements, mustAgree, withdraw } from './agreement.ts'
 export { mustBeFresh } from './authorize.ts'
 export { type Hands, isOneOf } from './guards.ts'
-export { readJson } from './body.ts'
+export { findHeader, readJson } from './body.ts'
 export { listLooks } from './audit.ts'
 export type { AuditFinding } from './auditFindings.ts'
 export { addDocs } from './docs.ts'

@@ -78,6 +78,7 @@ test('what a host outside the province recorded counts once, however often its f
     'EXCHANGE_DAMAGED',
   )
   expect(codeOf(await importAt(await signed({ nothing: true })))).toBe('EXCHANGE_CONTENT')
+  expect(codeOf(await importAt(await signed(fileOf(copyId), { kid: 'a\0', privateKey: stranger.privateKey })))).toBe('EXCHANGE_DAMAGED')
   expect(codeOf(await importAt('今天'))).toBe('EXCHANGE_DAMAGED')
   expect((await importAt(await signed(fileOf(randomUUID())))).body).toMatchObject({ added: 0, left: [{ n: 1 }] })
 

@@ -2,7 +2,7 @@
  * Province to province: a signed file introduces a member to a host outside, and a signed file brings back what was recorded there, so that
  * the border of the system is not the border of the service. JWS (ES256, RFC 7515), signed by a province's root key.
  */
-import { CompactSign, compactVerify, decodeProtectedHeader, importJWK } from 'jose'
+import { CompactSign, compactVerify, importJWK } from 'jose'
 import { z } from 'zod'
 import { segmentKinds } from '#contract/meetings'
 import { participationStates } from '#contract/participations'
@@ -12,6 +12,7 @@ import {
   cannot,
   type Context,
   type Node,
+  findHeader,
   readJson,
   type Secrets,
   type Sentence,
@@ -77,18 +78,17 @@ const refusal = (code: string, zh: string, en: string) => wrong(code, 'body.file
 
 /** @throws DomainError EXCHANGE_UNKNOWN, EXCHANGE_DAMAGED, EXCHANGE_CONTENT, EXCHANGE_UNTRUSTED */
 async function open(ctx: Context, file: string) {
-  let header: { kid?: string | undefined; typ?: string | undefined }
-  try {
-    header = decodeProtectedHeader(file.trim())
-  } catch {
+  const header = findHeader(file.trim())
+  if (header === undefined) {
     throw refusal(
       'EXCHANGE_DAMAGED',
       '这不是交换文件，或没有拷贝完整，请重新拷贝。',
       'Not an exchange file, or not all of it; copy it again.',
     )
   }
-  const [partner] = await trustedKeys(ctx, purposes.PARTNER, sql`k.kid = ${header.kid ?? ''}`)
-  if (partner === undefined || header.typ !== participationsType) {
+  const { kid, typ } = header
+  const [partner] = await trustedKeys(ctx, purposes.PARTNER, sql`k.kid = ${typeof kid === 'string' ? kid : ''}`)
+  if (partner === undefined || typ !== participationsType) {
     throw refusal(
       'EXCHANGE_UNKNOWN',
       '签名的省份不在互认名单里，或这是另一种文件，一条也没有导入；请向对方核对。',

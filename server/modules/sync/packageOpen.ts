@@ -5,10 +5,10 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { inflateRaw } from 'node:zlib'
-import { compactDecrypt, compactVerify, decodeProtectedHeader, importJWK, type ProtectedHeaderParameters } from 'jose'
+import { compactDecrypt, compactVerify, importJWK } from 'jose'
 import type { z } from 'zod'
 import { PackageContent, packageType, PackedFile, packedFileType } from '#contract/packages'
-import { type Context, DomainError, readJson, type Secrets, type Within } from '#platform'
+import { type Context, DomainError, findHeader, readJson, type Secrets, type Within } from '#platform'
 import { type Device, findDevice } from './packageKeys.ts'
 
 /** Bytes of content at most, unpacked: a small package must not become a large one. */
@@ -36,30 +36,24 @@ export async function openFile(within: Within, secrets: Secrets, sealed: string)
   const signed = await decrypt(secrets, sealed, packedFileType)
   const device = await within((ctx) => signerOf(ctx, signed, packedFileType))
   const bytes = await verify(signed, device)
-  const said = PackedFile.safeParse(headerOf(signed))
+  const said = PackedFile.safeParse(findHeader(signed))
   if (!said.success) throw contentUnknown()
   return { ...said.data, bytes, device }
 }
 
 async function signerOf(ctx: Context, signed: string, type: string): Promise<Device> {
-  const { kid, typ } = headerOf(signed) ?? {}
+  const header = findHeader(signed)
+  if (header === undefined) throw contentUnknown()
+  const { kid, typ } = header
   const device = typ === type && typeof kid === 'string' ? await findDevice(ctx, kid) : undefined
   if (device === undefined) throw keyUnknown()
   return device
 }
 
-function headerOf(compact: string): (ProtectedHeaderParameters & { kid?: unknown; typ?: unknown; cty?: unknown }) | undefined {
-  try {
-    return decodeProtectedHeader(compact)
-  } catch {
-    return undefined
-  }
-}
-
 async function decrypt(secrets: Secrets, sealed: string, type: string): Promise<string> {
-  const header = headerOf(sealed)
-  if (header?.cty !== type) throw notAPackage()
-  const pair = secrets.packages.find(({ publicKey }) => publicKey.kid === header.kid)
+  const header = findHeader(sealed)
+  if (header?.['cty'] !== type) throw notAPackage()
+  const pair = secrets.packages.find(({ publicKey }) => publicKey.kid === header['kid'])
   if (pair === undefined) throw forAnother()
   try {
     const { plaintext } = await compactDecrypt(sealed, pair.privateKey, {
