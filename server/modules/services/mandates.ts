@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { type Consequences, moveByItself, readWhole, type Whole } from '#cases'
 import { numberInParts } from '#contract/cases'
 import { type Context, type Services, sql, wrong } from '#platform'
-import { isPerson } from '#procedures'
+import { isPerson, stateOf } from '#procedures'
 import { itemsIn } from './lives.ts'
 
 /** It held on the day of the act and has not been ended since: a device can say any day, and what has ended takes no line in its log. */
-const heldOn = ({ rows, life, closedOn }: Whole, day: string): boolean =>
-  closedOn === null && rows.some(({ step, on }) => step === 'agree' && on <= day) && day <= String(life.answers['until'])
+const heldOn = ({ rows, life }: Whole, day: string): boolean =>
+  stateOf(life) === 'IN_FORCE' && rows.some(({ step, on }) => step === 'agree' && on <= day) && day <= String(life.answers['until'])
 
 /** @throws DomainError INVALID with what is lacking */
 async function mandateFor(ctx: Context, keys: Pick<Services, 'secrets'>, whole: Whole, stationId: string, day: string): Promise<Whole> {

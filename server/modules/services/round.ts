@@ -2,11 +2,11 @@
  * 上门清单: the houses at which the agent of a station has something to do. Nothing of it is stored: it is read from visits that were asked for, from mandates
  * that name a house, and from the cases of those who gave them. Nothing says where the agent was, or when.
  */
-import { listedIn } from '#cases'
+import { type Consequences, listedIn } from '#cases'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listRound as operation } from '#contract/services'
-import { type Context, type Node, type Sentence, type Services, sql, type TasksOf } from '#platform'
+import { type Context, inTurn, type Node, type Sentence, type Services, sql, type TasksOf, wrong } from '#platform'
 import type { Answers } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
@@ -44,7 +44,7 @@ const findErrands = (ctx: Context, { id }: Node): Promise<Found[]> =>
       select k.county, k.id, 'VISIT', k.id, null from cases.case k where (k.county, k.id) in (select * from waiting) and k.procedure = 'home-visit'
       union all select county, id, 'AGREE', id, name from mandate where state = 'ASKED'
       union all select county, id, 'RETURN', id, name from mandate m
-        where holds_originals and not exists (select from theirs t where t.identity_hash = m.identity_hash and t.state <> 'AT_STATION')
+        where state = 'RETURNING' or holds_originals and not exists (select from theirs t where t.identity_hash = m.identity_hash and t.state <> 'AT_STATION')
       union all select county, id, 'DELIVER', mandate_id, name from theirs where state = 'AT_STATION' and (county, id) in (select * from waiting)
       union all select county, id, 'COLLECT', mandate_id, name from theirs t where state = any(${lackingPapers}::text[])
         and exists (select from cases.entry e where e.county = t.county and e.case_id = t.id and e.place = 1 and e.node_id = ${id}))
@@ -83,6 +83,32 @@ export async function listRound(ctx: Context, keys: Keys, station: Node): Promis
     })
     .toSorted((a, b) => byHouse.compare(a.house, b.house) || byHouse.compare(a.errand, b.errand))
 }
+
+const mostAsked = 4
+
+/** One account does not fill the round of a village; a counter writes down as many as come. @throws DomainError INVALID */
+async function refuseFlood(ctx: Context, procedure: string): Promise<void> {
+  const { personId } = ctx.account
+  await inTurn(ctx, `${procedure} of ${personId}`)
+  const { asked } = await ctx.get(sql<{ asked: number }>`
+    select count(*)::int as asked from cases.case where applicant_id = ${personId} and procedure = ${procedure} and state = 'ASKED'`)
+  if (asked < mostAsked) return
+  const en = `${mostAsked} of yours wait for the agent already; cancel one first, or ring the station.`
+  throw wrong('INVALID', 'body.procedure', `您已有${mostAsked}件在等代办员，请先取消一件，或给服务站打电话。`, en)
+}
+
+/** For a kind of case that puts a house on the round, beside its own consequences. One that ends stays there while originals are held. */
+export const onRound = (own: Partial<Consequences> = {}): Partial<Consequences> => ({
+  ...own,
+  async opens(ctx, keys, at, said) {
+    if (!at.atOffice) await refuseFlood(ctx, at.defined.code)
+    return (await own.opens?.(ctx, keys, at, said)) ?? {}
+  },
+  brings(_ctx, { rows }, step) {
+    const last = rows.findLast((row) => row.step === 'takeOriginals' || row.step === 'returnOriginals')
+    return Promise.resolve(step === 'settle' ? { holds: last?.step === 'takeOriginals' } : {})
+  },
+})
 
 const mostNamed = 4
 

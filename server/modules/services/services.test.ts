@@ -552,6 +552,26 @@ describe('as time passes', () => {
     await agent.take(id, 'handAtStation')
     await agent.take(mandate, 'returnOriginals', { papers: '存折' })
     expect(await round()).toEqual([])
+
+    // Originals outlast the mandate, which lets nobody act any more.
+    await agent.take(mandate, 'takeOriginals', { papers: '户口簿' })
+    await agent.take(mandate, 'revoke')
+    expect(await round()).toEqual(['上寨9号 邓老爹 RETURN 户口簿'])
+    expect((await refusedAt(agent, opening(allowance, answers, hamlet)))?.message).toContain('已经结束')
+    await agent.take(mandate, 'returnAfter', { papers: '户口簿' })
+    expect([await round(), (await read(agent, mandate)).state]).toEqual([[], 'ENDED'])
+  })
+
+  test('one account does not fill a round', async () => {
+    const asked = {
+      'home-visit': { who: '甲', house: '下寨1号', what: '办事' },
+      mandate: { applicant: person('甲老爹'), matters: ['CIVIL_AFFAIRS'], until: today(), house: '下寨1号' },
+    }
+    for (const [procedure, answers] of Object.entries(asked)) {
+      const ask = () => ({ params: { caseId: randomUUID() }, body: opening(procedure, answers, '532530102203') })
+      for (let n = 0; n < 4; n += 1) await resident.call(cases.openMyCase, ask())
+      expect((await resident.refusal(cases.openMyCase, ask())).fields).toMatchObject([{ path: 'body.procedure' }])
+    }
   })
 
   test('a station acts within a mandate, its log says so, and not a day longer', async () => {
@@ -565,9 +585,12 @@ describe('as time passes', () => {
     const other = { applicant, childName: '甲', childBorn: today(), childSex: 'MALE', delivery: 'WINDOW', mandated: true }
     expect((await refusedAt(at.station, opening('service.birth-certificate', other)))?.message).toContain('不在委托范围')
     expect((await refusedAt(at.window, byMandate))?.message).toContain('没有委托')
+    await at.station.take(mandate, 'takeOriginals', { papers: '存折' })
     // Before the night's job has ended it.
     setClock(`${addDays(today(), 1)}T00:05:00+08:00`)
     expect(await at.station.refused(id, 'withdraw')).toBe('body.answers.mandated')
+    await doWhole(place.house, 'cases.keepTime')
+    expect((await read(at.station, mandate)).state).toBe('RETURNING')
   })
 
   test('a holiday that is changed late moves both clocks, the lists and the count of what is late, and is said', async () => {

@@ -14,8 +14,8 @@ import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { pathTo, pathToGathering, workPath } from '../frame/address.ts'
-import { areaOf, isWorkOf, pagesFor, pathOf, workPages } from '../frame/areas.ts'
-import { useMay } from '../frame/may.ts'
+import { areaOf, isWorkOf, pathOf, workPages } from '../frame/areas.ts'
+import { useMay, usePages } from '../frame/may.ts'
 
 interface Goal {
   key: string
@@ -35,6 +35,7 @@ interface FindProps {
 export function Find({ organisationId, onClose }: FindProps) {
   const t = useT()
   const may = useMay()
+  const pagesOf = usePages()
   const { post } = useSession()
   const handles = may('handle:case')
   const say = useSay()
@@ -68,7 +69,7 @@ export function Find({ organisationId, onClose }: FindProps) {
   const inCatalogue = useOperation(listItems, { query: { q: words, limit: 6 } }, { keep: true, enabled: handles && words !== '' })
   useEffect(() => dialog.current?.showModal(), [])
 
-  const places: Goal[] = pagesFor(may)
+  const places: Goal[] = pagesOf()
     .filter((page) => organisationId !== null || !pathOf(page, '').startsWith('/o/'))
     .map((page) => ({
       key: page,
@@ -105,7 +106,7 @@ export function Find({ organisationId, onClose }: FindProps) {
       const { code: key, area, agencies, begins } = kind
       const name = say(kind.words)
       const inArea = { key, name, note: t(`console.area.${area}`), path: `${workPath(area)}?kind=${key}` }
-      if (!handles) return area !== 'services' && isWorkOf(true, kind) && pagesFor(may).includes(workPages[area]) ? [inArea] : []
+      if (!handles) return area !== 'services' && isWorkOf(true, kind) && pagesOf().includes(workPages[area]) ? [inArea] : []
       // What an agency writes down itself stands in its work area; what people ask for is applied for at the counter.
       if (agencies && begins !== null) return [inArea]
       return isServed(kind) ? [{ key, name, note: t('console.cases.open'), path: `/cases?new=${key}` }] : []

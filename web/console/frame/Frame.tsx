@@ -8,9 +8,9 @@ import { useNews } from '../../shared/useNews.ts'
 import { Find } from '../find/Find.tsx'
 import { OrganisationTree } from '../tree/OrganisationTree.tsx'
 import { pathTo } from './address.ts'
-import { pageAt, pagesFor } from './areas.ts'
+import { pageAt } from './areas.ts'
 import { Head } from './Head.tsx'
-import { useMay } from './may.ts'
+import { useMay, usePages } from './may.ts'
 import { Own } from './Own.tsx'
 import { Rail } from './Rail.tsx'
 import { Selected } from './Selected.tsx'
@@ -32,6 +32,7 @@ function Inside() {
   const t = useT()
   const { post } = useSession()
   const may = useMay()
+  const pagesOf = usePages()
   const [path] = useLocation()
   const [finding, setFinding] = useState(false)
   const [tree, setTree] = useState({ open: false, path })
@@ -71,7 +72,7 @@ function Inside() {
         <Switch>
           {reads && <Route path="/floating/*?">{({ '*': rest }) => <ToFloating organisationId={post.organisationId} rest={rest} />}</Route>}
           {reads && <Route path="/o/:organisationId/*?">{({ organisationId }) => <Selected organisationId={organisationId} />}</Route>}
-          <Route>{page !== undefined && pagesFor(may).includes(page) ? <Own page={page} /> : <Redirect to="/" replace />}</Route>
+          <Route>{page !== undefined && pagesOf().includes(page) ? <Own page={page} /> : <Redirect to="/" replace />}</Route>
         </Switch>
       </main>
       {finding && <Find organisationId={reads ? scope : null} onClose={() => setFinding(false)} />}

@@ -13,8 +13,8 @@ import {
 import type { ComponentType } from 'react'
 import { Link, useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
-import { type Area, areaOf, areas, pageAt, pagesFor, pathOf } from './areas.ts'
-import { useMay } from './may.ts'
+import { type Area, areaOf, areas, pageAt, pathOf } from './areas.ts'
+import { usePages } from './may.ts'
 
 const icons: Record<Exclude<Area, 'me'>, ComponentType> = {
   today: HomeOutlined,
@@ -31,13 +31,13 @@ const icons: Record<Exclude<Area, 'me'>, ComponentType> = {
 /** @param scope id of the organisation one looks at: it stays when one goes to another area */
 export function Rail({ scope }: { scope: string }) {
   const t = useT()
-  const may = useMay()
+  const pagesOf = usePages()
   const [path] = useLocation()
   const here = areaOf(pageAt(path))
   return (
     <nav className="rail" aria-label={t('console.areas')}>
       {areas.map((area) => {
-        const [first] = pagesFor(may, area)
+        const [first] = pagesOf(area)
         if (first === undefined || area === 'me') return null
         const Icon = icons[area]
         const inside = (

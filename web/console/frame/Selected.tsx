@@ -21,8 +21,8 @@ import { ReviewsPage } from '../reviews/ReviewsPage.tsx'
 import { YearPage } from '../year/YearPage.tsx'
 import { Answer } from './Answer.tsx'
 import { pathTo } from './address.ts'
-import { type Page, pageAt, pagesFor } from './areas.ts'
-import { useMay } from './may.ts'
+import { type Page, pageAt } from './areas.ts'
+import { usePages } from './may.ts'
 import { Missing } from './Missing.tsx'
 import { Tabs } from './Tabs.tsx'
 
@@ -43,12 +43,11 @@ const shown: Partial<Record<Page, ComponentType<{ organisation: Organisation }>>
 export function Selected({ organisationId }: { organisationId: string }) {
   const t = useT()
   const language = useLanguage()
-  const may = useMay()
+  const pagesOf = usePages()
   const [path] = useLocation()
   const page = pageAt(path)
   // Only this one has pages of its own below it.
-  const Shown =
-    page && pagesFor(may).includes(page) && (page === 'floating' || path === pathTo(organisationId, page)) ? shown[page] : undefined
+  const Shown = page && pagesOf().includes(page) && (page === 'floating' || path === pathTo(organisationId, page)) ? shown[page] : undefined
   const asked = useOperation(getOrganisation, { params: { organisationId }, query: {} })
   return (
     <Answer asked={asked}>

@@ -1,16 +1,16 @@
 import { useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
-import { areaOf, pageAt, pagesFor, pathOf } from './areas.ts'
+import { areaOf, pageAt, pathOf } from './areas.ts'
 import { Links } from './Links.tsx'
-import { useMay } from './may.ts'
+import { usePages } from './may.ts'
 
 /** The pages of the work area one is in. One page alone needs none. */
 export function Tabs({ organisationId = '' }: { organisationId?: string }) {
   const t = useT()
-  const may = useMay()
+  const pagesOf = usePages()
   const [path] = useLocation()
   const here = pageAt(path)
-  const pages = pagesFor(may, areaOf(here))
+  const pages = pagesOf(areaOf(here))
   if (pages.length < 2) return null
   const links = pages.map((page) => ({
     key: page,

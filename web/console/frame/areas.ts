@@ -25,6 +25,8 @@ interface Place {
   path: string
   /** One of these is enough; everybody has a page without. */
   needs?: readonly Permission[]
+  /** Only at organisations of this kind. */
+  kind?: 'STATION'
 }
 
 const places = {
@@ -45,7 +47,7 @@ const places = {
   cases: { area: 'services', path: '/cases', needs: ['handle:case', 'take:case'] },
   counter: { area: 'services', path: '/counter', needs: ['handle:case'] },
   queue: { area: 'services', path: '/queue', needs: ['handle:case'] },
-  round: { area: 'services', path: '/round', needs: ['handle:case'] },
+  round: { area: 'services', path: '/round', needs: ['handle:case'], kind: 'STATION' },
   catalogue: { area: 'services', path: '/catalogue', needs: ['handle:case'] },
   past: { area: 'services', path: '/past', needs: ['change:agency'] },
   agency: { area: 'services', path: '/agency', needs: ['change:agency'] },
@@ -91,10 +93,10 @@ export const isWorkOf = (isParty: boolean, { of, agencies, local }: { of: string
 type May = (permission: Permission) => boolean
 
 /** The pages this post has, of one area or of all. Whoever reads no organisations has none that stand at one. */
-export const pagesFor = (may: May, area?: Area): Page[] =>
+export const pagesFor = (may: May, organisationKind: string | undefined, area?: Area): Page[] =>
   pages.filter((page) => {
-    const { area: its, path, needs }: Place = places[page]
-    if (area !== undefined && its !== area) return false
+    const { area: its, path, needs, kind }: Place = places[page]
+    if ((area !== undefined && its !== area) || (kind !== undefined && kind !== organisationKind)) return false
     return (needs?.some(may) ?? true) && (!path.startsWith('/o/') || may('read:organisation'))
   })
 

@@ -1,10 +1,18 @@
 import { holds, type Permission } from '#contract/roles'
 import { useSession } from '../../shared/session.tsx'
+import { type Area, type Page, pagesFor } from './areas.ts'
 
 /** May the post one acts in do this, there? A committee does some things for itself only. The server decides; this only spares showing what would be refused. */
 export function useMay(): (permission: Permission, organisationId?: string) => boolean {
   const { post } = useSession()
   return (permission, organisationId) => post !== null && holds(post.role, permission, organisationId === post.organisationId)
+}
+
+/** The pages of the post one acts in, of one area or of all. */
+export function usePages(): (area?: Area) => Page[] {
+  const may = useMay()
+  const { post } = useSession()
+  return (area) => pagesFor(may, post?.organisationKind, area)
 }
 
 /** May they begin a case of this kind for this organisation? Asked with its `begins`; null: only people do. */
