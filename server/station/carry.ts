@@ -8,16 +8,21 @@ import type { Desks } from './desks.ts'
 import type { Disk, Held } from './disk.ts'
 import type { Line } from './line.ts'
 
-/** What has arrived is remembered so long, so that its own computer does not hand it over again. */
-const arrivedMilliseconds = 86_400_000
+/** What has arrived is remembered so that its own computer does not hand it over again; what was refused is kept unless somebody puts it away. */
+const keptMilliseconds = { waiting: Infinity, arrived: 86_400_000, refused: 30 * 86_400_000 }
+/** The reason of a refusal may pass: a quota is raised, the platform is brought up to date, the author's own computer sends the file. */
+const againMilliseconds = 3_600_000
 
-/** One round: delivers what waits, oldest first. One that cannot be delivered now holds up those of its own desk, since a step must not overtake its case. */
+/** One round: delivers what waits, oldest first, then what is due for another try. One that cannot be delivered now holds up those of its own desk, since a step must not overtake its case. */
 export async function carry(disk: Disk, line: Line, desks: Desks): Promise<void> {
   // Any answer, a refusal too, says that the line is back.
   if (!line.isUp) await line.ask(getPackageKeys, {}, { params: {}, patience: 8000 })
   const heldUp = new Set<string>()
   for (;;) {
-    const parcel = disk.state.parcels.find(({ stands, owner }) => stands === 'waiting' && !heldUp.has(owner))
+    const free = disk.state.parcels.filter(({ owner }) => !heldUp.has(owner))
+    const parcel =
+      free.find(({ stands }) => stands === 'waiting') ??
+      free.find(({ stands, triedAt }) => stands === 'refused' && triedAt <= Date.now() - againMilliseconds)
     const session = desks.carrier
     if (parcel === undefined || session === undefined || !line.isUp) break
     const { id, packageId } = parcel
@@ -29,10 +34,11 @@ export async function carry(disk: Disk, line: Line, desks: Desks): Promise<void>
     else if (answer.status === 401) desks.forget(session)
     if (answer === undefined || answer.status === 401) continue
     const { refused = 0 } = answer.body as Partial<ReturnsOf<typeof putPackage>>
-    // A file that is refused shows in the act that names it.
-    const stands: Held['stands'] = packageId === null || (answer.status === 200 && refused === 0) ? 'arrived' : 'refused'
-    disk.keep({ parcels: disk.state.parcels.map((one) => (one.id === id ? { ...one, stands, since: Date.now() } : one)) })
+    const stands: Held['stands'] = answer.status === 200 && refused === 0 ? 'arrived' : 'refused'
+    const since = stands === parcel.stands ? parcel.since : Date.now()
+    const tried = { ...parcel, stands, since, triedAt: Date.now(), ...(stands === 'arrived' && { note: null, bytes: 0 }) }
+    disk.keep({ parcels: disk.state.parcels.map((one) => (one.id === id ? tried : one)) })
   }
-  disk.keep({ parcels: disk.state.parcels.filter(({ stands, since }) => stands !== 'arrived' || since > Date.now() - arrivedMilliseconds) })
+  disk.keep({ parcels: disk.state.parcels.filter(({ stands, since }) => since > Date.now() - keptMilliseconds[stands]) })
   disk.sweep()
 }

@@ -25,9 +25,12 @@ export interface Held extends z.output<typeof Parcel> {
   owner: string
   /** Null: it is a file. */
   packageId: string | null
+  /** Of its content, while that is kept. */
   bytes: number
   /** Since when it stands so, in milliseconds since 1970. */
   since: number
+  /** When the platform last answered to it; 0: not yet. */
+  triedAt: number
 }
 
 export interface State {
@@ -97,9 +100,9 @@ export class Disk {
     return existsSync(path) ? readFileSync(path, 'utf8') : undefined
   }
 
-  /** Deletes the content of every parcel that no longer waits. */
+  /** Deletes the content of every parcel that has arrived or is gone. */
   sweep(): void {
-    const waiting = new Set(this.#state.parcels.flatMap(({ id, stands }) => (stands === 'waiting' ? id : [])))
-    for (const name of readdirSync(this.#sealed)) if (!waiting.has(name)) rmSync(join(this.#sealed, name))
+    const kept = new Set(this.#state.parcels.flatMap(({ id, stands }) => (stands === 'arrived' ? [] : id)))
+    for (const name of readdirSync(this.#sealed)) if (!kept.has(name)) rmSync(join(this.#sealed, name))
   }
 }

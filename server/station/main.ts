@@ -15,13 +15,14 @@ import { readSettings } from './settings.ts'
 const roundMilliseconds = 2000
 
 async function run(): Promise<never> {
-  const { platform, own, host, folder } = readSettings(process.env)
+  const settings = readSettings(process.env)
+  const { platform, own, host, folder } = settings
   const [disk, line] = [new Disk(folder), new Line(platform)]
   const desks = new Desks(disk, line)
   const { cert, key, file } = certificateIn(folder, own.hostname)
   const port = Number(own.port || 443)
   // Over HTTP/1 a browser has six connections, and six calls that hang on a dead line would keep it from the queue.
-  const server = createSecureServer({ cert, key, allowHTTP1: true }, serving(own.origin, disk, line, desks))
+  const server = createSecureServer({ cert, key, allowHTTP1: true }, serving(settings, disk, line, desks))
   await once(server.listen(port, host), 'listening').catch((error: Error) => {
     throw new Error(
       `端口 ${port} 用不了：站点主机可能已在运行，或请在 PUBLIC_URL 里换一个端口。\n` +

@@ -1,18 +1,19 @@
-/** What a node does with a request: the queue and the parcels it answers itself, everything else it passes on. */
+/** What a node does with a request: the queue and the parcels of its own offices it answers itself, everything else it passes on. */
 import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { buffer } from 'node:stream/consumers'
 import { isDeepStrictEqual } from 'node:util'
 import { signOut } from '#contract/identity'
 import { listParcels, nodeHeader, putParcel, removeParcel } from '#contract/node'
 import { type BodyOf, type Operation, type ParamsOf, placeOf, type ReturnsOf } from '#contract/operation'
-import { allTaken, callsOf, type Queue, withCall, withCopy, withTicket } from '#contract/queue'
+import { allTaken, callsOf, type Queue, withBrought, withCall, withTicket } from '#contract/queue'
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/stations'
 import { type Desks, ownerOf, sessionOf } from './desks.ts'
 import type { Disk } from './disk.ts'
 import type { Line, Session } from './line.ts'
+import type { Settings } from './settings.ts'
 
-/** What may wait at once: weeks of a busy station with its scans. */
-const most = { parcels: 10_000, bytes: 4 * 1024 ** 3 }
+/** What is kept at once: weeks of a busy station with its scans. Notes are written anew with every ticket, so they have a bound of their own. */
+const most = { parcels: 10_000, bytes: 4 * 1024 ** 3, noteBytes: 2 * 1024 ** 2 }
 
 const done = { done: true } as const
 
@@ -62,7 +63,7 @@ function answered(disk: Disk, line: Line, desks: Desks): Own[] {
   }
   return [
     own(getQueue, ({ queue }) => queue),
-    own(putQueue, ({ officeId, queue, body }) => keep(officeId, withCopy(queue, body))),
+    own(putQueue, ({ officeId, queue, body }) => keep(officeId, withBrought(queue, body))),
     own(callTicket, ({ officeId, queue, body }) => keep(officeId, withCall(queue, body))),
     own(putTicket, ({ officeId, queue, params, body }) => {
       const taken = withTicket(queue, params.ticketId, body.lane)
@@ -77,10 +78,11 @@ function answered(disk: Disk, line: Line, desks: Desks): Own[] {
     own(putParcel, ({ officeId, session, params: { parcelId: id }, body: { packageId, sealed, note } }) => {
       const { parcels } = disk.state
       if (parcels.some((one) => one.id === id)) return done
-      const bytes = parcels.reduce((sum, one) => sum + (one.stands === 'waiting' ? one.bytes : 0), sealed.length)
-      if (parcels.length >= most.parcels || bytes > most.bytes) throw full()
+      const bytes = parcels.reduce((sum, one) => sum + one.bytes, sealed.length)
+      const noteBytes = Buffer.byteLength(JSON.stringify([note, ...parcels.map((one) => one.note)]))
+      if (parcels.length >= most.parcels || bytes > most.bytes || noteBytes > most.noteBytes) throw full()
       disk.keepParcel(
-        { id, officeId, owner: ownerOf(session), packageId, note, stands: 'waiting', bytes: sealed.length, since: Date.now() },
+        { id, officeId, owner: ownerOf(session), packageId, note, stands: 'waiting', bytes: sealed.length, since: Date.now(), triedAt: 0 },
         sealed,
       )
       return done
@@ -125,8 +127,8 @@ function send(response: Http2ServerResponse, status: number, body: unknown): voi
   response.writeHead(status, { ...headers, [nodeHeader]: 'yes' }).end(JSON.stringify(body))
 }
 
-/** @param origin the node's own: only its pages may write, and the platform is told that they are the platform's */
-export function serving(origin: string, disk: Disk, line: Line, desks: Desks) {
+/** Only pages of the node's own origin may write, and the platform is told that they are the platform's. */
+export function serving({ own: { origin }, offices }: Settings, disk: Disk, line: Line, desks: Desks) {
   const all = answered(disk, line, desks)
 
   async function answer({ operation, work }: Own, request: Http2ServerRequest, response: Http2ServerResponse): Promise<void> {
@@ -148,9 +150,10 @@ export function serving(origin: string, disk: Disk, line: Line, desks: Desks) {
 
   async function serve(request: Http2ServerRequest, response: Http2ServerResponse): Promise<void> {
     if (!/^\/[!-~]*$/.test(request.url) || (request.headers.origin ?? origin) !== origin) throw wrongOrigin()
-    const found = all.find(({ operation }) => paramsOf(operation, request) !== undefined)
+    const found = all.find(({ operation }) => offices.includes(paramsOf(operation, request)?.['organisationId'] ?? ''))
     if (found !== undefined) return answer(found, request, response)
-    const queue = desks.findQueue(paramsOf(getCalls, request)?.['stationId'] ?? '')
+    const stationId = paramsOf(getCalls, request)?.['stationId'] ?? ''
+    const queue = offices.includes(stationId) ? desks.findQueue(stationId) : undefined
     if (queue !== undefined) return send(response, 200, callsOf(queue))
     if (paramsOf(signOut, request) !== undefined)
       response.on('finish', () => {

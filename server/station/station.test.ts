@@ -24,7 +24,7 @@ import { getPackageKeys, putDeviceKey, putPackage, putPackedFile } from '#contra
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/stations'
 import { putAct } from '#contract/sync'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
-import type { House } from '#platform'
+import { type House, sql } from '#platform'
 import { type Keys, parcelsOf, readNote } from '../../web/console/counter/parcels.ts'
 import { openingOf, stepOf } from '../../web/console/counter/taking.ts'
 import { actFor, Sights } from '../../web/shared/offline/act.ts'
@@ -64,6 +64,7 @@ async function startNode(): Promise<void> {
     ...process.env,
     PLATFORM_URL: `http://127.0.0.1:${portOf(wire)}`,
     PUBLIC_URL: origin,
+    OFFICE_ID: params.organisationId,
     HOST: '127.0.0.1',
     DATA_DIR: folder,
   }
@@ -75,6 +76,17 @@ async function startNode(): Promise<void> {
 async function killNode(): Promise<void> {
   node.kill('SIGKILL')
   await once(node, 'exit')
+}
+
+async function restart(change: (state: State) => Partial<State>): Promise<void> {
+  await killNode()
+  const file = join(folder, 'state.json')
+  const state = JSON.parse(readFileSync(file, 'utf8')) as State
+  try {
+    writeFileSync(file, JSON.stringify({ ...state, ...change(state) }))
+  } finally {
+    await startNode()
+  }
 }
 
 /** Trusting the node's certificate and no other. */
@@ -141,7 +153,7 @@ test('started without the platform’s address it says what is missing', () => {
   const env = { ...process.env, PLATFORM_URL: '', PUBLIC_URL: 'http://192.168.1.5:8443' }
   const { status, stderr } = spawnSync(process.execPath, ['start.mjs', '--station'], { cwd: home, env, encoding: 'utf8' })
   expect(status).toBe(1)
-  expect(stderr).toMatch(/PLATFORM_URL: .*address of the platform.*\n.*PUBLIC_URL: .*https/)
+  expect(stderr).toMatch(/PLATFORM_URL: .*address of the platform.*\n.*PUBLIC_URL: .*https.*\n.*OFFICE_ID: /)
 })
 
 test('it lets in whom the platform lets in, from its own pages, and leads nowhere else', async () => {
@@ -266,27 +278,47 @@ test('what a clerk gave it arrives once with its scan, though her computer is br
   expect((await pan.ask(getFile, { params: { fileId } })).status).toBe(404)
 })
 
-test('a packed file counts under its own id, signed by a device that is still signed in', async () => {
+test('a clerk of another office leaves nothing on it, and its own cannot make it slow', async () => {
+  const { person, organisationId } = await deskAt(place, '外县人', '532301000000')
+  const body = { packageId: null, sealed: 'x', note: 'n' }
+  const give = async (by: Person, to: object) =>
+    (await by.on(atNode).ask(putParcel, { params: { ...params, ...to, parcelId: randomUUID() }, body })).status
+  expect(await give(person, { organisationId })).toBe(404)
+  await person.on(atNode).call(getQueue, { params: { organisationId } })
+  await restart((state) => {
+    expect(JSON.stringify(state)).not.toContain(organisationId)
+    return { parcels: state.parcels.map((one) => ({ ...one, note: 'n'.repeat(600_000) })) }
+  })
+  expect(await give(pan, {})).toBe(507)
+  await restart(() => ({ parcels: [] }))
+})
+
+test('a packed file counts under its own id, signed by a device that is still signed in; what is refused is kept and tried again', async () => {
   const fileId = randomUUID()
-  const packed = async (device: Keys['device']) =>
-    Buffer.from(await sealFile({ fileId, name: 'a.pdf' }, new Blob([scan]), device, keys.platform))
-  const refusal = async (body: Buffer, id = fileId) => (await pan.refusal(putPackedFile, { params: { fileId: id }, body })).code
+  const packed = (device: Keys['device'], name = 'a.pdf') => sealFile({ fileId, name }, new Blob([scan]), device, keys.platform)
+  const refusal = async (sealed: string, id = fileId) =>
+    (await pan.refusal(putPackedFile, { params: { fileId: id }, body: Buffer.from(sealed) })).code
   const { privateKey } = await generateKeyPair('ES256')
   expect(await refusal(await packed({ ...keys.device, privateKey }))).toBe('PACKAGE_KEY_UNKNOWN')
   expect(await refusal(await packed(keys.device), randomUUID())).toBe('INVALID')
+  expect(await refusal(await packed({ ...keys.device, keyId: 'a\0' }))).toBe('PACKAGE_CONTENT')
+  expect(await refusal(await packed(keys.device, 'a\0.pdf'))).toBe('PACKAGE_CONTENT')
   await luo.call(signOut)
-  expect(await refusal(await packed(keys.device))).toBe('PACKAGE_SESSION_ENDED')
+  const sealed = await packed(keys.device)
+  expect(await refusal(sealed)).toBe('PACKAGE_SESSION_ENDED')
+
+  const stands = async () => (await pan.on(atNode).call(listParcels, { params })).items.map((one) => one.stands)
+  await pan.on(atNode).call(putParcel, { params: { ...params, parcelId: fileId }, body: { packageId: null, sealed, note: null } })
+  await expect.poll(stands).toEqual(['refused'])
+  // The reason goes away.
+  await place.inside((ctx) => ctx.query(sql`update platform.session set expires_at = '2199-01-01' where account_id = ${luo.accountId}`))
+  await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, triedAt: one.triedAt - 3_600_000 })) }))
+  await expect.poll(stands).toEqual(['arrived'])
 })
 
 test('after three days without a line the queue begins anew; after fifteen nobody is let in on the last word of the platform', async () => {
   setLine('cut')
-  const later = async (days: number) => {
-    await killNode()
-    const file = join(folder, 'state.json')
-    const state = JSON.parse(readFileSync(file, 'utf8')) as State
-    writeFileSync(file, JSON.stringify({ ...state, offsetMs: state.offsetMs + days * 86_400_000 }))
-    await startNode()
-  }
+  const later = (days: number) => restart(({ offsetMs }) => ({ offsetMs: offsetMs + days * 86_400_000 }))
   await later(3)
   expect(await take(pan, 'USUAL')).toBe(1)
   await later(12)
