@@ -111,6 +111,18 @@ const person = { name: '李老根', identityNumber: '{7}', phone: '' }
 /** People at counters in one round. */
 const callers = 4000
 
+/** A run leaves thousands of open cases, a month of the whole province; each run is to meet the same one. */
+export async function forgetEarlierRuns(url: string): Promise<void> {
+  const isOfRun = (id: string) => sql`${sql.ref(id)} < '00000001-0000-0000-0000-000000000000'`
+  await asOwner(url, async (ctx) => {
+    for (const table of ['cases.entry', 'cases.turn', 'cases.concerned'])
+      await ctx.query(
+        sql`delete from ${sql.table(table)} where (county, case_id) in (select county, id from cases.case k where ${isOfRun('k.id')})`,
+      )
+    await ctx.query(sql`delete from cases.case where ${isOfRun('id')}`)
+  })
+}
+
 /** A case opened at a counter, and a step in it; each with its bare statements one by one. */
 export async function measureCases(
   generator: Generator,

@@ -14,7 +14,7 @@ import { modules } from '../server/modules.ts'
 import { measureBurst } from './burst.ts'
 import { addCallers } from './callers.ts'
 import { buildCases } from './caseload.ts'
-import { bytesOfCases, measureCaseLists, measureCases } from './cases.ts'
+import { bytesOfCases, forgetEarlierRuns, measureCaseLists, measureCases } from './cases.ts'
 import { holdCheckIns, leastASecond, measureCheckIns, roundsOfAHold, roundsOfCheckIns } from './checkins.ts'
 import { lists, measureLists, overviews } from './lists.ts'
 import { Generator, type Measured } from './load.ts'
@@ -71,6 +71,7 @@ try {
   const measured = parts.has('check-ins') ? roundsOfCheckIns : 0
   const ofMorning = morning ? 2 * roundsOfAMorning(minutes, callers) : 0
   const { rows, first } = await addCallers(place, { members: callers, rounds: Math.max(1, measured + held + ofMorning) })
+  if (ofCases.length > 0) await forgetEarlierRuns(place.url)
   await vacuum(place.url)
   const server = await startServer(place.dataDir, place.url, {
     execArgv: asked.prof === undefined ? [] : ['--cpu-prof', '--cpu-prof-dir', asked.prof],

@@ -51,8 +51,6 @@ const most = 2000
 const idleMilliseconds = 100
 /** After a step the next events gather for so long: under load a step a commit would cost more than the writes themselves. */
 const gatherMilliseconds = 250
-/** After a slow step twice as long as it took, up to this: people's writes come first, and a larger batch counts the same places once. */
-const longestGather = 2000
 /** While it is mostly others that are busy, it need not look that often. */
 const unwantedMilliseconds = 1000
 const manyUnwanted = 100
@@ -301,13 +299,11 @@ class Keeper {
   async #run(): Promise<void> {
     while (!this.#stopped) {
       try {
-        const began = performance.now()
         const { seen, wanted, more } = await step(this.#pool, this.#projection)
         if (more || this.#stopped) continue
-        const gather = Math.min(longestGather, Math.max(gatherMilliseconds, 2 * (performance.now() - began)))
         this.idle = seen === 0
         if (this.idle) await this.#rest.begin()
-        else await this.#rest.begin(wanted === 0 && seen >= manyUnwanted ? unwantedMilliseconds : gather)
+        else await this.#rest.begin(wanted === 0 && seen >= manyUnwanted ? unwantedMilliseconds : gatherMilliseconds)
         this.idle = false
       } catch (error) {
         if (this.#stopped) return

@@ -91,6 +91,18 @@ test('a birth: one form on the phone, two departments, a certificate that verifi
   await phone.getByText('现在由金水河镇便民服务中心办理').waitFor()
   expect(readPdf(await downloaded(phone, phone.getByRole('button', { name: '收件回执' }))).text).toContain('李小禾')
 
+  const birth = phone.url()
+  await phone.getByRole('link', { name: '对办理有意见？投诉' }).click()
+  await goOn()
+  await phone.getByRole('radio', { name: '多要材料或证明' }).check()
+  await goOn()
+  await phone.getByLabel('在哪里、哪天、发生了什么？').fill('窗口打电话让我再开一张村里的证明')
+  await goOn()
+  await press(phone, '提交申请')
+  await phone.getByRole('heading', { name: '待核实答复' }).waitFor()
+  await looked(phone, 'station-complaint')
+  await phone.goto(birth)
+
   await take(await fromToday('罗小琴', '出生一件事：待受理'), '受理')
   await decide('出生医学证明', '刀晓兰', '熊建华')
   await decide('出生登记（上户口）', '罗小琴', '赵国华')
