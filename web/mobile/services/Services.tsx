@@ -33,7 +33,8 @@ export function Services() {
   const common = useOperation(listItems, { query: { view: 'common' } })
   const begins = useBegins()
   const q = typed.trim()
-  const isForMe = ({ own, of }: { own: object | null; of: string }) => own !== null && (of === 'place' || session.me.member !== null)
+  const isForMe = ({ own, of, area }: { own: object | null; of: string; area: string }) =>
+    own !== null && (of === 'place' || (of === 'chosen' && area === 'services') || session.me.member !== null)
   const organisationId = session.post?.organisationId
   const rowsOf = (own: boolean) =>
     (all.data?.items ?? [])
