@@ -115,9 +115,9 @@ const callers = 4000
 export async function forgetEarlierRuns(url: string): Promise<void> {
   const isOfRun = (id: string) => sql`${sql.ref(id)} < '00000001-0000-0000-0000-000000000000'`
   await asOwner(url, async (ctx) => {
-    for (const table of ['cases.entry', 'cases.turn', 'cases.concerned'])
+    for (const part of ['cases.entry', 'cases.turn', 'cases.concerned'])
       await ctx.query(
-        sql`delete from ${sql.table(table)} where (county, case_id) in (select county, id from cases.case k where ${isOfRun('k.id')})`,
+        sql`delete from ${sql.table(part)} where (county, case_id) in (select county, id from cases.case k where ${isOfRun('k.id')})`,
       )
     await ctx.query(sql`delete from cases.case where ${isOfRun('id')}`)
   })

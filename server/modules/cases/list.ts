@@ -116,7 +116,7 @@ export function decode(cursor: string): [day: string, id: string] {
   throw wrongCursor()
 }
 
-/** 阿卜杜热合曼·买买提依明 is written with many dots: names are kept and looked for with one, and 张　三 without its blank. */
+/** 阿卜杜热合曼·买买提依明 is written with many dots: names are kept and looked for with one, and without blanks between characters. */
 export const withOneDot = (name: string): string =>
   name
     .trim()

@@ -50,7 +50,7 @@ export const tellOffices: Projection = {
     const offices = await ctx.query(sql<{ nodeId: string }>`
       select distinct t.node_id from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
       where k.id = any(${ids}::uuid[]) and t.node_id is not null`)
-    for (const { nodeId } of offices) await tellOffice(ctx, nodeId)
+    await Promise.all(offices.map(({ nodeId }) => tellOffice(ctx, nodeId)))
   },
   // What people were told stays told.
   async reset() {},
