@@ -106,27 +106,30 @@ export function figuresOf(places: readonly Readonly<Record<string, number>>[]): 
   }))
 }
 
-const received = (among: RawBuilder<unknown> | undefined) => sql`
-  cases.case k join (${among ?? sql`select county, id from (${placesAll}) every`}) p(county, id) on p.id = k.received_by and ${isCounted}`
+/** SQL: the counted cases `k` of which this holds, with their places `p`. Some places are gone through one by one: the planner would read all that is open in the province. */
+const received = (among: RawBuilder<unknown> | undefined, which: RawBuilder<unknown>) =>
+  among === undefined
+    ? sql`cases.case k join (${placesAll}) p on p.id = k.received_by and ${isCounted} and ${which}`
+    : sql`(${among}) p(county, id) cross join lateral (select * from cases.case k where k.received_by = p.id and ${isCounted} and ${which} offset 0) k`
 
 export const measures: readonly Counted[] = [
   {
     span: 'now',
     rows: (among) => sql`
       select p.county, p.id as organisation_id, 'now' as period, ${nameOf(sql`m.name`)} as measure, count(*) as value
-      from ${received(among)} join (values ('open', false), ('late', true)) m(name, late) on k.late or not m.late
-      where ${isInHand} group by 1, 2, 4`,
+      from ${received(among, isInHand)} join (values ('open', false), ('late', true)) m(name, late) on k.late or not m.late
+      group by 1, 2, 4`,
   },
   {
     span: 'month',
     rows: (among, since) => sql`
       select p.county, p.id as organisation_id, to_char(m.day, 'YYYY-MM') as period, ${nameOf(sql`m.name`)} as measure, count(*) as value
-      from ${received(among)} cross join lateral (values ('opened', k.opened_on), ('closed', k.closed_on)) m(name, day)
-      where ${isRecent(since)} and m.day is not null group by 1, 2, 3, 4`,
+      from ${received(among, isRecent(since))} cross join lateral (values ('opened', k.opened_on), ('closed', k.closed_on)) m(name, day)
+      where m.day is not null group by 1, 2, 3, 4`,
   },
 ]
 
 /** Where these cases are counted, and the day from which on. */
 export const countedAt = (ctx: Context, caseIds: readonly string[]) =>
   ctx.query(sql<{ county: string; organisationId: string; since: string }>`
-    select distinct p.county, p.id as "organisationId", k.opened_on as since from ${received(undefined)} where k.id = any(${caseIds}::uuid[])`)
+    select distinct p.county, p.id as "organisationId", k.opened_on as since from ${received(undefined, sql`k.id = any(${caseIds}::uuid[])`)}`)
