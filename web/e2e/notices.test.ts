@@ -15,6 +15,8 @@ const home = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
 const ofHeads = '/console/partners'
 const ofStock = '/console/registers?register=stock'
+/** Only a village station has one. */
+const ofRound = '/console/round'
 
 let faces: Faces
 beforeAll(async () => {
@@ -82,7 +84,7 @@ test('every address that a notice carries opens a page, on the phone and on the 
       where a.name = ${secretary} and p.role = 'BRANCH_SECRETARY'`),
   )
   // Of offices only: subsidy.test.ts opens a case from 今天, and the others are opened below.
-  const common = addresses().filter((address) => !address.startsWith('/console/cases') && address !== ofHeads && address !== ofStock)
+  const common = addresses().filter((address) => !address.startsWith('/console/cases') && ![ofHeads, ofStock, ofRound].includes(address))
   const hrefs = common.map((address) => filled(address, organisationId))
   await tellAll(hrefs, accountId)
   await phone.goto(`${faces.url}/notices`)
@@ -95,4 +97,6 @@ test('every address that a notice carries opens a page, on the phone and on the 
   await head.locator('a[href="/api/docs#tag-partners"]').waitFor()
   await head.goto(`${faces.url}${ofStock}`)
   await head.getByText('窗口要用的表格').waitFor()
+  const agent = await faces.openAs('盘秀英', ofRound, { size: 'console' })
+  await agent.locator('.tabs [aria-current]').getByText('上门清单').waitFor()
 }, 300_000)
