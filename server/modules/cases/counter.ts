@@ -10,6 +10,7 @@ import { type Context, DomainError, inTurn, type Node, type Services, sql, wrong
 import { type Answers, belongsTo, given, peopleIn, timeOf } from '#procedures'
 import { dayOf, everywhere } from '#rules'
 import { withOneDot } from './list.ts'
+import { itsKind } from './measures.ts'
 import { isUnused, leasedAt, secretOf } from './numbers.ts'
 import { definedIn, formOf, open, openedBefore } from './open.ts'
 import { casesOfPerson } from './others.ts'
@@ -95,7 +96,7 @@ export async function findBySlip(ctx: Context, services: Keys, number: string, s
   // The parts of one thing in life have numbers of their own, and are read by every slip that leads to the whole.
   const ofWhole = await ctx.query(sql<{ id: string; number: string; hash: Buffer | null }>`
     select k.id, s.number, s.secret_hash as hash from cases.case k join cases.slip s on s.case_id = k.about_id
-    where k.county = ${number.slice(0, 6)} and k.number = ${number} and starts_with(k.procedure, 'service.') and not ${acts}`)
+    where k.county = ${number.slice(0, 6)} and k.number = ${number} and ${itsKind} = 'service' and not ${acts}`)
   return ofWhole.find((one) => secretOf(services, one.number, secret).some((hash) => one.hash?.equals(hash)))?.id
 }
 

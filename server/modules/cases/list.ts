@@ -13,7 +13,7 @@ import { openKey } from './answers.ts'
 import { countedAs, isCounted, isCountedFor, isDepartment, itsKind, kindsOf } from './measures.ts'
 import { openKept, timeLines } from './packed.ts'
 import { timeOfDay } from './present.ts'
-import { findNamed, hadHand, withCase } from './search.ts'
+import { findNamed, hadHand, hadHandWithin, withCase } from './search.ts'
 import { mayRead, memberOn } from './sides.ts'
 import { definitionOf, latest } from './whole.ts'
 
@@ -237,7 +237,7 @@ interface Page {
 /** Found by what was typed, among the cases that this office or one below it had a hand in; the newest first. */
 async function found(ctx: Context, services: Keys, node: Node, typed: string, page: Page): Promise<Listed[]> {
   // A number is one, wherever it was asked for. A former one may look like anything.
-  const isOurs = hadHand(new Scope(node.path).covers(sql`t.path`))
+  const isOurs = hadHandWithin(node)
   const numbered = matching(services, typed)
   const [formerly, others] = await Promise.all([
     ctx.query(sql<{ id: string }>`select id from cases.case k where former = ${plainFormer(typed)} and ${isOurs}`),
@@ -257,11 +257,11 @@ const mostOpened = 500
 const daysOfAgency = 366
 
 /** Ids of cases of this office whose listed answers hold these words. @param from the page is full without those opened before this day */
-async function saying(ctx: Context, services: Keys, node: Node, typed: string, from = '0001-01-01'): Promise<string[]> {
-  const first = isAgency(node) ? addDays(dayOf(ctx.now), -daysOfAgency) : from
+async function saying(ctx: Context, services: Keys, node: Node, typed: string, from?: string): Promise<string[]> {
+  const first = isAgency(node) ? addDays(dayOf(ctx.now), -daysOfAgency) : '-infinity'
   const rows = await ctx.query(sql<Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>>`
     select k.id, k.county, k.procedure, k.version from cases.turn t ${withCase()}
-    where t.node_id = ${node.id} and t.first and t.since >= greatest(${from}::date, ${first}::date) order by t.since desc limit ${mostOpened}`)
+    where t.node_id = ${node.id} and t.first and t.since >= greatest(${from ?? null}::date, ${first}::date) order by t.since desc limit ${mostOpened}`)
   const says = (answer: unknown) => (isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '').includes(typed)
   return [...(await listedIn(ctx, services, rows))].flatMap(([id, said]) => (Object.values(said).some(says) ? [id] : []))
 }

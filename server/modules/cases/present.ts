@@ -21,6 +21,7 @@ import {
   waitsFor,
 } from '#procedures'
 import { changesBetween, dayOf, maskIdentity, maskPhone } from '#rules'
+import { itsKind } from './measures.ts'
 import { casesOfPerson } from './others.ts'
 import { memberOn, type Reader } from './sides.ts'
 import { definitionOf, type Whole, whoseIn } from './whole.ts'
@@ -202,8 +203,8 @@ export const timeOfDay = (moment: Date | string): string => new Date(new Date(mo
 /** The cases that one thing in life has begun so far. */
 async function partsOf(ctx: Context, { county, id }: Whole): Promise<NonNullable<z.output<typeof Case>['parts']>> {
   const parts = await ctx.query(sql<Pick<Whole, 'id' | 'number' | 'procedure' | 'version'> & { state: string }>`
-    select id, number, procedure, version, state from cases.case
-    where county = ${county} and about_id = ${id} and starts_with(procedure, 'service.') order by opened_on, procedure`)
+    select id, number, procedure, version, state from cases.case k
+    where county = ${county} and about_id = ${id} and ${itsKind} = 'service' order by opened_on, procedure`)
   return parts.map(({ procedure, version, state, ...part }) => {
     const { words, states } = definitionOf(procedure, version)
     return { ...part, words, stateWords: states[state]?.words ?? words }

@@ -15,6 +15,9 @@ export const withCase = (which: RawBuilder<unknown> = sql`true`) =>
 export const hadHand = (which: RawBuilder<unknown>) =>
   sql`exists (select from (select * from cases.turn t where t.county = k.county and t.case_id = k.id offset 0) t where ${which} offset 0)`
 
+/** SQL: had this office, or one below it, a hand in the case `k`? */
+export const hadHandWithin = ({ path }: Pick<Node, 'path'>) => hadHand(new Scope(path).covers(sql`t.path`))
+
 /** With more cases of a name than this, those of other offices are left out before any is read. */
 const mostRead = 20
 
@@ -39,12 +42,11 @@ export async function findNamed<Row>(
     node.kind === 'GOVERNMENT'
       ? sql`null`
       : sql`case when cases.is_frequent(${first}, ${last}, ${name}, ${mostRead}) then array(${placesWithin(node)}) end`
-  const isOwn = hadHand(new Scope(node.path).covers(sql`t.path`))
   const rows: Row[] = []
   for (let most = limit + 5, from = { day, id }; rows.length <= limit; most *= 4) {
     const named = await ctx.query(sql<typeof from>`
       select id, day from cases.named(${first}, ${last}, ${name}, ${offices}, ${from.day}::date, ${from.id}::uuid, ${most})`)
-    rows.push(...(await newest(sql`k.id = any(${named.map((one) => one.id)}::uuid[]) and ${isOwn}`)))
+    rows.push(...(await newest(sql`k.id = any(${named.map((one) => one.id)}::uuid[]) and ${hadHandWithin(node)}`)))
     if (named.length < most) break
     from = named.at(-1) ?? from
   }

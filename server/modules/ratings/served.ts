@@ -1,6 +1,6 @@
 /** A case that can be rated: until when, whose it is, and who had a hand in it. */
 import { findPlaces } from '#agencies'
-import { readWhole, type Whole } from '#cases'
+import { itsKind, readWhole, type Whole } from '#cases'
 import { type Context, isOneOf, type Node, type RawBuilder, type Services, sql } from '#platform'
 import { isPerson, peopleIn, type Person, timeOf } from '#procedures'
 import { addDays, addMonths, everywhere } from '#rules'
@@ -14,7 +14,7 @@ export const undecided = ['WITHDRAWN', 'STOPPED']
 
 /** SQL: is the case `k` rated? A part of a life event is not: the whole is. */
 export const isRated = sql<boolean>`(k.closed_on is not null and k.about_id is null
-  and split_part(k.procedure, '.', 1) = any(${ratedKinds}::text[]) and k.state <> all(${undecided}::text[]))`
+  and ${itsKind} = any(${ratedKinds}::text[]) and k.state <> all(${undecided}::text[]))`
 
 /** The work sees this one record, and what it does is nobody's: no event and no audit row says who rated. */
 export const seeing = <T>(ctx: Context, record: string, work: (part: Context) => Promise<T>): Promise<T> =>
@@ -45,7 +45,7 @@ export async function findServed(ctx: Context, keys: Keys, whole: Whole): Promis
   if (rated === undefined || closedOn === null || whole.key === undefined) return undefined
   const rows = [...whole.rows]
   for (const part of await ctx.query(
-    sql<{ id: string }>`select id from cases.case where county = ${county} and about_id = ${id} and starts_with(procedure, 'service.')`,
+    sql<{ id: string }>`select id from cases.case k where county = ${county} and about_id = ${id} and ${itsKind} = 'service'`,
   ))
     rows.push(...(await readCase(ctx, keys, part.id)).rows)
   const acts = rows.filter(({ nodeId, accountId }) => nodeId !== null && accountId !== null)

@@ -7,6 +7,7 @@ import { findItem, findLife, versionsOf } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { refuseByEarlier, refuseErasing, seenAgainst } from './earlier.ts'
 import { actByMandate } from './mandates.ts'
+import { refuseFlood } from './round.ts'
 
 /** Source: 民法典 17. */
 const ofAge = 18
@@ -129,9 +130,15 @@ export const ofApplications: Partial<Consequences> = {
 }
 
 export const ofMandates: Partial<Consequences> = {
-  opens(_ctx, _lent, { on }, { applicant }) {
+  async opens(ctx, _lent, { defined, atOffice, on }, { applicant }) {
+    if (!atOffice) await refuseFlood(ctx, defined.code)
     if (isPerson(applicant) && ageOn(applicant.identityNumber, on) < ofAge)
       throw amiss('applicant', '未满18岁不能委托，请监护人来办。', 'Nobody under 18 gives a mandate; their guardian applies.')
-    return Promise.resolve({})
+    return {}
+  },
+  /** One that ends stays on the round while originals are held. */
+  brings(_ctx, { rows }, step) {
+    const last = rows.findLast((row) => row.step === 'takeOriginals' || row.step === 'returnOriginals')
+    return Promise.resolve(step === 'settle' ? { holds: last?.step === 'takeOriginals' } : {})
   },
 }

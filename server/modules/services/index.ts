@@ -4,7 +4,7 @@ import type { Module } from '#platform'
 import { ofApplications, ofMandates } from './application.ts'
 import { ofComplaints } from './complaints.ts'
 import { advanceLives, tellLives } from './lives.ts'
-import { onRound, roundToGo } from './round.ts'
+import { ofHomeVisits, roundToGo } from './round.ts'
 import { routes } from './routes.ts'
 import { keepHeld } from './versions.ts'
 
@@ -23,8 +23,8 @@ export const services: Module = {
   jobs: (lent) => [advanceLives(lent)],
   provides() {
     for (const kind of ['service', 'life']) consequences.set(kind, ofApplications)
-    consequences.set('mandate', onRound(ofMandates))
-    consequences.set('home-visit', onRound())
+    consequences.set('mandate', ofMandates)
+    consequences.set('home-visit', ofHomeVisits)
     consequences.set('service-complaint', ofComplaints)
   },
 }

@@ -87,7 +87,7 @@ export async function listRound(ctx: Context, keys: Keys, station: Node): Promis
 const mostAsked = 4
 
 /** One account does not fill the round of a village; a counter writes down as many as come. @throws DomainError INVALID */
-async function refuseFlood(ctx: Context, procedure: string): Promise<void> {
+export async function refuseFlood(ctx: Context, procedure: string): Promise<void> {
   const { personId } = ctx.account
   await inTurn(ctx, `${procedure} of ${personId}`)
   const { asked } = await ctx.get(sql<{ asked: number }>`
@@ -97,18 +97,12 @@ async function refuseFlood(ctx: Context, procedure: string): Promise<void> {
   throw wrong('INVALID', 'body.procedure', `您已有${mostAsked}件在等代办员，请先取消一件，或给服务站打电话。`, en)
 }
 
-/** For a kind of case that puts a house on the round, beside its own consequences. One that ends stays there while originals are held. */
-export const onRound = (own: Partial<Consequences> = {}): Partial<Consequences> => ({
-  ...own,
-  async opens(ctx, keys, at, said) {
-    if (!at.atOffice) await refuseFlood(ctx, at.defined.code)
-    return (await own.opens?.(ctx, keys, at, said)) ?? {}
+export const ofHomeVisits: Partial<Consequences> = {
+  async opens(ctx, _keys, { defined, atOffice }) {
+    if (!atOffice) await refuseFlood(ctx, defined.code)
+    return {}
   },
-  brings(_ctx, { rows }, step) {
-    const last = rows.findLast((row) => row.step === 'takeOriginals' || row.step === 'returnOriginals')
-    return Promise.resolve(step === 'settle' ? { holds: last?.step === 'takeOriginals' } : {})
-  },
-})
+}
 
 const mostNamed = 4
 
