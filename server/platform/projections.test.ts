@@ -93,6 +93,19 @@ async function connect(url = place.url): Promise<pg.Client> {
 const all = (projection: Projection) => catchUp(pool, [projection])
 
 describe('the tail', () => {
+  test('to catch up is to read in one step what was committed, though an open transaction stands in the middle of it', async () => {
+    await write()
+    await othersEnded(place.url)
+    const slow = await connect()
+    await slow.query('begin; select pg_current_xact_id()')
+    await write()
+    const steps: number[] = []
+    const reading = all(counter((events) => void steps.push(events.length)))
+    await slow.query('select pg_sleep(0.2); commit')
+    await Promise.all([reading, slow.end()])
+    expect(steps).toEqual([2])
+  })
+
   test('does not pass a transaction that is still open, and reads it in its place once it commits', async () => {
     const slow = await connect()
     await slow.query('begin')

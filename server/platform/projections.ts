@@ -132,10 +132,14 @@ export async function step(pool: Pool, projection: Projection): Promise<Step> {
  */
 export async function catchUp(pool: Pool, projections: readonly Projection[]): Promise<void> {
   let until = Date.now() + 60_000
+  const ask = <T>(query: RawBuilder<T>) => transact(pool, (ctx) => ctx.get(query), { reads: true })
+  const { last } = await ask(sql<{ last: string }>`select coalesce(max(transaction), '0')::text as last from platform.event`)
   for (;;) {
+    // What stood committed at the call is read together, not in such parts as strangers' transactions let through.
+    const { held } = await ask(sql<{ held: boolean }>`select ${last}::xid8 >= pg_snapshot_xmin(pg_current_snapshot()) as held`)
     let moved = false
-    let late = false
-    for (const projection of projections) {
+    let late = held
+    for (const projection of held ? [] : projections) {
       if ((await step(pool, projection)).seen > 0) moved = true
       else if ((await lag(pool, projection.name)) > 0) late = true
     }

@@ -257,7 +257,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   // Both sides changed the time: the recorder decides. The words from the way count as present.
   await recorder.page.getByRole('link', { name: '两边都改过的地方' }).click()
   await recorder.page.getByText('平台上已记录的').waitFor()
-  expect(await recorder.page.getByRole('button', { name: '用已记录的' }).count()).toBe(1)
+  await expect.poll(() => recorder.page.getByRole('button', { name: '用已记录的' }).count()).toBe(1)
   await keepPicture(recorder.page, 'border-7-conflict')
   expect(await barriers(recorder.page)).toEqual([])
   await recorder.page.getByRole('button', { name: '用已记录的' }).click()

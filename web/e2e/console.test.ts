@@ -206,7 +206,7 @@ test(
     await form.locator('.buttons button').first().click()
     await form.locator('.field[data-wrong] .wrong').first().waitFor()
     await keepPicture(page, 'console-member-wrong')
-    expect(await form.locator('.field[data-wrong]').count()).toBe(1)
+    await expect.poll(() => form.locator('.field[data-wrong]').count()).toBe(1)
     await form.locator('.buttons button', { hasText: '取消' }).click()
     await page.getByText('已丢弃未保存的内容').waitFor()
 
@@ -222,7 +222,7 @@ test(
     await other.keyboard.press('Enter')
     const conflict = other.locator('.conflict')
     await conflict.getByText('护边员').waitFor()
-    expect(await conflict.getByText('村医').count()).toBe(1)
+    await expect.poll(() => conflict.getByText('村医').count()).toBe(1)
     await keepPicture(other, 'console-conflict')
     await conflict.getByRole('button', { name: '用我写的' }).click()
     await other.locator('.member-form .buttons button').first().click()

@@ -276,7 +276,7 @@ describe('home', () => {
     const page = await openPhone(member)
     expect(await page.locator('.duty-card').count()).toBe(0)
     const chair = await openPhone(secretary)
-    expect(await chair.locator('.duty-card').count()).toBeGreaterThan(0)
+    await chair.locator('.duty-card').first().waitFor()
     await chair.locator('.choose-post select').selectOption({ label: '党员 · 隔界村党支部' })
     await settled(chair)
     expect(await chair.locator('.duty-card').count()).toBe(0)

@@ -48,7 +48,7 @@ test('a secretary of 65 is told, reads large or listens, and finds whom to ring'
   }
   await go(page, '/')
   const urgent = await page.locator('section[aria-labelledby=urgent] h3').first().textContent()
-  expect(await page.locator('section[aria-labelledby=urgent] article').count()).toBe(1)
+  await expect.poll(() => page.locator('section[aria-labelledby=urgent] article').count()).toBe(1)
   await page.getByRole('button', { name: '念给我听' }).click()
   const spoken = await page.evaluate(() => (window as unknown as { spoken: string[] }).spoken.join(' '))
   expect(spoken).toContain('要紧的')

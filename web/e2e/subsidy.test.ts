@@ -218,7 +218,7 @@ test('somebody without a phone is served at the counter, and their receipt opens
   await home.getByLabel('查询码').fill(secret.toLowerCase())
   await home.getByRole('button', { name: '查询' }).click()
   await home.getByRole('heading', { name: '已发证' }).waitFor()
-  expect(await home.getByText('金水河镇便民服务中心代办').count()).toBe(1)
+  await expect.poll(() => home.getByText('金水河镇便民服务中心代办').count()).toBe(1)
   await looked(home, 'services-follow')
   // What was issued at once is in the numbers of the office, and its number opens it.
   await counter.goto(new URL('/console/cases', counter.url()).href)

@@ -179,7 +179,7 @@ test('a hand scanner is heard wherever the cursor is', async () => {
   await page.keyboard.press('Enter')
   await page.locator('.verdict-card[data-outcome=VALID]').waitFor()
   // The button under the focus was not pressed by it.
-  expect(await page.getByRole('button', { name: '深色' }).count()).toBe(1)
+  await expect.poll(() => page.getByRole('button', { name: '深色' }).count()).toBe(1)
   await page.keyboard.type(textOf('REVOKED'))
   await page.keyboard.press('Enter')
   await page.locator('.verdict-card[data-outcome=REVOKED]').waitFor()
