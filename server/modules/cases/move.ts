@@ -40,6 +40,8 @@ export interface Taken {
   answers: Answers
   /** Answers that are `brought`, where whoever has the step taken knows them. */
   brought?: Answers
+  /** The account whose hand it is, where a system takes the step. */
+  handOf?: string
 }
 
 /** Whoever acts by the secret of a receipt acts as its holder, whoever is signed in on that device. */
@@ -63,8 +65,8 @@ export async function move(
   let { life } = whole
   const known = isOfOrganisation(defined)
   const follows = consequencesOf(defined.code)
-  const enter = async ({ step, side, entryId, nodeId, answers: sent, brought = {} }: Taken) => {
-    const accountId = defined.sides[side] === 'machine' ? null : whoActs(ctx)
+  const enter = async ({ step, side, entryId, nodeId, answers: sent, brought = {}, handOf }: Taken) => {
+    const accountId = defined.sides[side] === 'machine' ? null : (handOf ?? whoActs(ctx))
     const form = defined.forms[defined.steps[step]?.form ?? '']
     const said = filled(form ?? {}, sent, today, brought)
     const answers = { ...said, ...(await follows?.brings?.(ctx, { ...whole, life, rows: [...whole.rows, ...added] }, step, said)) }

@@ -67,7 +67,7 @@ export async function getGivenCase(ctx: Context, whole: Whole, partner: Partner)
 export const hasFile = ({ rows }: Whole, fileId: string): boolean =>
   rows.flatMap(({ answers }) => filesIn(answers)).some((file) => file.fileId === fileId)
 
-/** Whoever has the key can act by it, so it can do nothing that they could not do at their desk. @throws DomainError NOT_ALLOWED */
+/** Whoever has the key can act by it, so it can do nothing that they could not do at their desk, and what it does is their hand. @throws DomainError NOT_ALLOWED */
 async function holderOf(ctx: Context, { keyedBy }: Partner) {
   const holder = await ctx.find(sql<{ id: string; name: string; personId: string | null; subjectId: string | null }>`
     select id, name, person_id, subject_id from platform.account where id = ${keyedBy}`)
@@ -92,12 +92,13 @@ export async function moveGivenCase(
   if (before !== undefined) throw new DomainError('ID_TAKEN')
   const { by = [], form = '', notWhoDid = [], recuses } = Object.hasOwn(defined.steps, step) ? (defined.steps[step] ?? {}) : {}
   const side = (recuses === true ? undefined : list(by).find((one) => sidesOf(partner, whole).includes(one))) ?? ''
-  await ctx.as({ ...inNameOf(await holderOf(ctx, partner)), record: whole.id }, (part) => refuse(part, whole, { step, side }))
+  const holder = await holderOf(ctx, partner)
+  await ctx.as({ ...inNameOf(holder), record: whole.id }, (part) => refuse(part, whole, { step, side }))
   if (seen !== rows.length) throw new DomainError('STALE_VERSION')
   if (rows.some((row) => notWhoDid.includes(row.step) && row.answers['official'] === official))
     throw new DomainError('SAME_PERSON', {
       sentence: { zh: '审查和决定须由不同的人办理。', en: 'Whoever examined it does not decide it.' },
     })
   refuseAmiss(defined, side, defined.forms[form] ?? {}, answers, dayOf(ctx.now), life.answers)
-  await move(ctx, keys, whole, { entryId, step, side, nodeId: partner.agencyId, answers, brought: { official } })
+  await move(ctx, keys, whole, { entryId, step, side, nodeId: partner.agencyId, answers, brought: { official }, handOf: holder.id })
 }

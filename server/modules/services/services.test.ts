@@ -245,7 +245,13 @@ test('a department’s own system, down when the case came, finds it afterwards,
   for (let sent = 0; sent < 2; sent += 1) await place.stranger.call(partners.moveGivenCase, examined)
   expect((await place.stranger.refusal(partners.moveGivenCase, step('grant', { amount: 5000 }, 'M017', 3))).code).toBe('SAME_PERSON')
   expect((await place.stranger.refusal(partners.moveGivenCase, step('withdraw', {}, 'M001', 3))).code).toBe('WRONG_STATE')
-  await place.stranger.call(partners.moveGivenCase, step('grant', { amount: 5000 }, 'M001', 3))
+  const granted = step('grant', { amount: 5000 }, 'M001', 3)
+  // Whatever staff number it gives: not by the same key, another of the same holder, or that holder's own hand.
+  for (const { secret: key } of [system, await register(at.civilHead)])
+    expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('SAME_PERSON')
+  expect(await at.civilHead.refused(caseId, 'grant', { amount: 5000 })).toContain('另一个人')
+  const deputys = await register(await deskAt(place, '分管局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'))
+  await place.stranger.call(partners.moveGivenCase, { ...granted, secret: deputys.secret })
   expect(await own(caseId)).toMatchObject({ end: 'done', entries: { length: 4 } })
 })
 
