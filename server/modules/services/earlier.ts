@@ -4,9 +4,13 @@ import { numberInParts } from '#contract/cases'
 import { cannot, type Context, inTurn, type RawBuilder, sql } from '#platform'
 import { type Answers, subjectOf, timeOf } from '#procedures'
 import { findItem } from '#procedures/definitions'
+import { pastCodeOf } from '#procedures/services'
 import { addDays, dayOf } from '#rules'
 
 const isGranted = sql`k.state in ('GRANTED', 'AT_STATION', 'ISSUED', 'DELIVERED', 'KEPT', 'CHECKING', 'DOUBTED', 'CONFIRMED')`
+
+/** A past case that its sheet calls done. */
+const wasDone = sql`starts_with(k.procedure, ${pastCodeOf('')}) and k.state = 'DONE'`
 
 /** The first day that is looked back on. */
 function back({ now }: Context, at: string, what: 'untrue' | 'paid'): string {
@@ -28,10 +32,15 @@ async function against(ctx: Context, whole: Whole): Promise<{ twins: string[]; d
   // Two heads who grant at the same moment: the second sees the first.
   await inTurn(ctx, `grant ${whole.procedure} ${(await ctx.find(hashIn(whole, field)))?.hash.toString('hex')}`)
   // Money is asked about for longer; anything else only where both ran side by side.
-  const since = findItem(whole.procedure, whole.version)?.pays ? back(ctx, whole.county, 'paid') : whole.openedOn
+  const { code = '', pays } = findItem(whole.procedure, whole.version) ?? {}
+  const since = pays ? back(ctx, whole.county, 'paid') : whole.openedOn
   const isTwin = sql`c.field = ${field} and k.procedure = ${whole.procedure} and ${isGranted} and coalesce(k.closed_on, 'infinity') >= ${since}`
+  // A sheet names one person: that may be who asked, or the child or deceased.
+  const isPast = sql`k.procedure = ${pastCodeOf(code)} and ${wasDone} and k.closed_on >= ${since}`
+  const twins = await numbersOf(ctx, whole, field, sql`((${isTwin}) or (${isPast}))`)
+  const ofApplicant = field === 'applicant' ? [] : await numbersOf(ctx, whole, 'applicant', isPast)
   return {
-    twins: await numbersOf(ctx, whole, field, isTwin),
+    twins: [...new Set([...twins, ...ofApplicant])],
     deaths: await numbersOf(ctx, whole, 'applicant', sql`c.field = 'deceased' and ${isGranted}`),
   }
 }
@@ -66,9 +75,9 @@ export const refuseByEarlier: Consequences['moved'] = async (ctx, _keys, whole, 
 /** What is still looked back on is not erased: that would open the way to a second payment. @throws DomainError WRONG_STATE */
 export const refuseErasing: Consequences['erased'] = async (ctx, { county, id }) => {
   const { procedure, version, paid, untrue } = await ctx.get(sql<{ procedure: string; version: number; paid: boolean; untrue: boolean }>`
-    select procedure, version, ${isGranted} and closed_on >= ${back(ctx, county, 'paid')} as paid,
+    select procedure, version, (${isGranted} or ${wasDone}) and closed_on >= ${back(ctx, county, 'paid')} as paid,
       state = 'REVOKED' and closed_on >= ${back(ctx, county, 'untrue')} as untrue from cases.case k where county = ${county} and id = ${id}`)
-  if (untrue || (paid && findItem(procedure, version)?.pays))
+  if (untrue || (paid && findItem(procedure.replace(pastCodeOf(''), 'service.'), version)?.pays))
     throw cannot(
       'WRONG_STATE',
       '发过钱或因承诺不实撤销的办件，还要用来核对新的申请，核对期过后才能删除。',

@@ -3,6 +3,7 @@ import { consequences } from '#cases'
 import type { Module } from '#platform'
 import { ofApplications, ofMandates } from './application.ts'
 import { ofComplaints } from './complaints.ts'
+import { refuseErasing } from './earlier.ts'
 import { advanceLives, tellLives } from './lives.ts'
 import { ofHomeVisits, roundToGo } from './round.ts'
 import { routes } from './routes.ts'
@@ -23,6 +24,7 @@ export const services: Module = {
   jobs: (lent) => [advanceLives(lent)],
   provides() {
     for (const kind of ['service', 'life']) consequences.set(kind, ofApplications)
+    consequences.set('past', { erased: refuseErasing })
     consequences.set('mandate', ofMandates)
     consequences.set('home-visit', ofHomeVisits)
     consequences.set('service-complaint', ofComplaints)

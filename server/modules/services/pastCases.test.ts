@@ -158,9 +158,9 @@ test('a township brings in any item, but of its own villages only', async () => 
 
 test('a sheet is taken back by its own office, with a case that was erased meanwhile; both are audited', { timeout }, async () => {
   const { person, organisationId } = at.head
-  const caseId = (await find(at.head, { q: '民〔2019〕0号' }))[0]?.id ?? ''
+  const caseId = (await find(at.head, { q: '民〔2019〕2号' }))[0]?.id ?? ''
   await person.call(cases.eraseCase, { params: { organisationId, caseId }, purpose: '本人要求删除' })
-  expect(tally(await send(at.head, sheet.slice(0, 1)))).toEqual({ same: 1 })
+  expect(tally(await send(at.head, sheet.slice(2, 3)))).toEqual({ same: 1 })
   await at.chief.person.call(undoPastSheet, { params: { organisationId: at.chief.organisationId, batchId: first } })
   expect(await counted('cases.case')).toBe(size + 1)
   while ((await person.call(undoPastSheet, { params: { organisationId, batchId: first } })).left > 0);
@@ -173,4 +173,28 @@ test('a sheet is taken back by its own office, with a case that was erased meanw
     ctx.query(sql`select operation, sum(row_count)::int as rows from platform.audit where subject_id = ${first} group by 1 order by 1`),
   )
   expect(audited).toEqual(['services.putPastCases', 'services.undoPastSheet'].map((operation) => ({ operation, rows: size - bad })))
+})
+
+test('what a sheet says was paid within the year speaks against a second grant, and is not erased; what is older or was refused does not', async () => {
+  const recent = { receivedOn: addDays(today, -40), closedOn: addDays(today, -30), result: '办结' }
+  const long = { receivedOn: addDays(today, -400), closedOn: addDays(today, -366) }
+  const said = [recent, { ...recent, ...long }, { ...recent, result: '不予批准' }]
+  const cells = said.map((one, n) => ({ ...good(0), ...one, former: `近${n}`, identityNumber: identityOf(800_000 + n) }))
+  await send(at.head, rowsOf(cells))
+  const ids = []
+  for (const { identityNumber } of cells) {
+    const answers = { applicant: { name: '李老根', identityNumber, phone: '' }, account: '6230000000001234', delivery: 'ELECTRONIC' }
+    const id = await at.chief.open('service.old-age-allowance', answers, village)
+    await at.chief.take(id, 'accept')
+    await at.officer.take(id, 'examine', { fits: true })
+    ids.push(id)
+  }
+  const [again = '', ...others] = ids
+  for (const id of others) await at.head.take(id, 'grant', { amount: 5000 })
+  const { id: caseId = '', number = '' } = (await find(at.head, { q: '近0' }))[0] ?? {}
+  expect(await at.head.refused(again, 'grant', { amount: 5000 })).toContain(`已经批准过（${cases.numberInParts(number)}）`)
+  const erasing = { params: { organisationId: at.head.organisationId, caseId }, purpose: '本人要求删除' }
+  expect((await at.head.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
+  await at.head.take(again, 'distinguish', { difference: '满90岁，提高标准' })
+  await at.head.take(again, 'grant', { amount: 10_000 })
 })
