@@ -18,8 +18,8 @@ const ofDesks = { may: 'handle:case', within: 'organisationId', expect: {} } as 
 /** A line for the other clerks, encrypted with the key of `cases.getCounterKey`. */
 const Note = z.string().max(4000).nullable()
 
-/** One sealed act or file in the node's keeping, under the id of that act or file. */
-export const Parcel = z.object({ id: Id, note: Note, stands: z.enum(['waiting', 'refused', 'arrived']) })
+/** One sealed act or file in the node's keeping, under the id of that act or file. `paused`: its session has ended, and it waits for its clerk to sign in again. */
+export const Parcel = z.object({ id: Id, note: Note, stands: z.enum(['waiting', 'paused', 'refused', 'arrived']) })
 
 export const listParcels = operation({
   id: 'node.listParcels',
@@ -32,7 +32,7 @@ export const listParcels = operation({
   returns: z.object({ items: z.array(Parcel), reached: z.boolean() }),
 })
 
-/** Answered once it is on the node's disk. Parcels are delivered in the order in which they came; the same id again changes nothing. */
+/** Answered once it is on the node's disk. A clerk's parcels are delivered in the order in which they came; the same id again changes nothing. */
 export const putParcel = operation({
   id: 'node.putParcel',
   method: 'PUT',

@@ -77,6 +77,12 @@ export const Delivered = z.object({
   receipt: z.string(),
 })
 
+/**
+ * `keptAt`: since when a station node has had it. It counts in a session of the author alone, who could do the same by hand: then what was kept before the
+ * session of its key ended is still done.
+ */
+const Kept = z.strictObject({ keptAt: Moment.optional() })
+
 /** Anybody may carry one. What it holds is done in the name of its author; who carries it learns how many acts there were, and how many were refused. */
 export const putPackage = operation({
   id: 'packages.putPackage',
@@ -85,6 +91,7 @@ export const putPackage = operation({
   summary: { zh: '送达交接包', en: 'Deliver a package carried by hand' },
   access: { self: true },
   params: idParams('packageId'),
+  query: Kept,
   body: z.strictObject({ sealed: Sealed.max(700_000, '包裹太大，请分成几个 / too large; make several packages') }),
   returns: Delivered,
   fails: ['PACKAGE_FOR_ANOTHER', 'PACKAGE_DAMAGED', 'PACKAGE_KEY_UNKNOWN', 'PACKAGE_SESSION_ENDED', 'PACKAGE_CONTENT', 'ID_TAKEN'],
@@ -104,6 +111,7 @@ export const putPackedFile = operation({
   summary: { zh: '送达交接包里提到的文件', en: 'Deliver a file that a package names' },
   access: { self: true },
   params: idParams('fileId'),
+  query: Kept,
   bodyType: 'bytes',
   bodyLimit: mostSealedBytes,
   returns: Done,

@@ -81,6 +81,17 @@ export const withBrought = (kept: Kept, brought: QueueDay): Queue =>
     ? shown(kept)
     : withCopy(kept, brought)
 
+/**
+ * At a station node other desks have gone on meanwhile, and no audit is at hand. So whoever had not been called and is not in `after` stands among the skipped:
+ * on the screen, and one key from their place.
+ */
+export function withNobodyLost(before: Kept, after: Queue): Queue {
+  const { tickets } = after.today
+  const lost = before.today.tickets.filter(({ number, state }) => state !== 'CALLED' && !tickets.some((one) => one.number === number))
+  const all = [...tickets, ...lost.map((one) => ({ ...one, state: 'MISSED' as const }))].toSorted((a, b) => a.number - b.number)
+  return shown({ ...after, today: { ...after.today, tickets: all } })
+}
+
 /** The next number of the day; for the same id the same one, until it has been served. @returns undefined when all are taken */
 export function withTicket(kept: Kept, id: string, lane: Ticket['lane']): [Queue, ReturnsOf<typeof putTicket>] | undefined {
   const { today } = kept

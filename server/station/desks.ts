@@ -4,6 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import type { Http2ServerRequest } from 'node:http2'
+import { me } from '#contract/identity'
+import type { ReturnsOf } from '#contract/operation'
 import { onDay, type Queue, withCopy } from '#contract/queue'
 import { getQueue } from '#contract/stations'
 import { timeOf } from '#procedures'
@@ -21,16 +23,16 @@ export function sessionOf({ headers }: Http2ServerRequest): Session {
 }
 
 const hashOf = (...parts: (string | undefined)[]) => createHash('sha256').update(JSON.stringify(parts)).digest('base64url')
-export const ownerOf = (session: Session) => hashOf(session['cookie'])
+export const nameOf = (session: Session) => hashOf(session['cookie'])
 
-/** `theirs`: the platform's copy of the queue, if it has just been asked. `refusal` undefined: nobody can say who this is. */
-type Verdict = { queue: Queue; theirs: Queue | undefined } | { refusal: Answer | undefined }
+/** `theirs`: the platform's copy of the queue, if it has just been asked. `owner`: hash of the account. `refusal` undefined: nobody can say who this is. */
+type Verdict = { queue: Queue; theirs: Queue | undefined; owner: string } | { refusal: Answer | undefined }
 
 export class Desks {
   readonly #disk: Disk
   readonly #line: Line
   /** Sessions that were let in since the start, in memory alone: parcels are carried in them. */
-  readonly #sessions = new Map<string, Session>()
+  readonly #sessions = new Map<string, { session: Session; owner: string }>()
 
   constructor(disk: Disk, line: Line) {
     this.#disk = disk
@@ -38,7 +40,17 @@ export class Desks {
   }
 
   get carrier(): Session | undefined {
-    return this.#sessions.values().next().value
+    return this.#sessions.values().next().value?.session
+  }
+
+  /** The newest session of this clerk. */
+  findSession(owner: string): Session | undefined {
+    return [...this.#sessions.values()].findLast((one) => one.owner === owner)?.session
+  }
+
+  /** Milliseconds since 1970 by the platform's clock. */
+  get platformMs(): number {
+    return Date.now() + (this.#line.aheadMs ?? this.#disk.state.offsetMs)
   }
 
   get #today(): string {
@@ -58,16 +70,18 @@ export class Desks {
 
   /** It has ended, or is about to. */
   forget(session: Session): void {
-    this.#sessions.delete(ownerOf(session))
-    this.#keepOnly((name) => !name.startsWith(ownerOf(session)))
+    this.#sessions.delete(nameOf(session))
+    this.#keepOnly((name) => !name.startsWith(nameOf(session)))
   }
 
   #keepOnly(stays: (name: string, day: string) => boolean): void {
-    this.#disk.keep({ admitted: Object.fromEntries(Object.entries(this.#disk.state.admitted).filter(([name, day]) => stays(name, day))) })
+    this.#disk.keep({
+      admitted: Object.fromEntries(Object.entries(this.#disk.state.admitted).filter(([name, { day }]) => stays(name, day))),
+    })
   }
 
   async admit(session: Session, officeId: string): Promise<Verdict> {
-    const name = `${ownerOf(session)} ${hashOf(session['x-device-id'], session['x-post'], officeId)}`
+    const name = `${nameOf(session)} ${hashOf(session['x-device-id'], session['x-post'], officeId)}`
     const earliest = addDays(this.#today, -timeOf('COUNTER-AWAY.away', { ...everywhere, on: this.#today }).n)
     this.#keepOnly((_, day) => day >= earliest)
     const isKnown = () => name in this.#disk.state.admitted
@@ -79,19 +93,25 @@ export class Desks {
     }
     const theirs = answer?.body as Queue | undefined
     if (theirs !== undefined) {
-      this.#setClock(answer?.date)
+      this.#setClock()
       this.keepQueue(officeId, withCopy(theirs, this.#disk.state.queues[officeId]?.today ?? theirs.today))
-      this.#disk.keep({ admitted: { ...this.#disk.state.admitted, [name]: theirs.today.day } })
+      const owner = this.#disk.state.admitted[name]?.owner ?? (await this.#findOwner(session))
+      if (owner !== undefined) this.#disk.keep({ admitted: { ...this.#disk.state.admitted, [name]: { day: theirs.today.day, owner } } })
     }
-    const queue = this.findQueue(officeId)
-    if (queue === undefined || !isKnown()) return { refusal: undefined }
-    this.#sessions.set(ownerOf(session), session)
-    return { queue, theirs }
+    const [queue, owner] = [this.findQueue(officeId), this.#disk.state.admitted[name]?.owner]
+    if (queue === undefined || owner === undefined) return { refusal: undefined }
+    this.#sessions.set(nameOf(session), { session, owner })
+    return { queue, theirs, owner }
+  }
+
+  async #findOwner(session: Session): Promise<string | undefined> {
+    const answer = await this.#line.ask(me, session, { params: {} })
+    return answer?.status === 200 ? hashOf((answer.body as ReturnsOf<typeof me>).accountId) : undefined
   }
 
   /** The clock of an old computer may be days off. A minute is not worth a write. */
-  #setClock(date = ''): void {
-    const offsetMs = Date.parse(date) - Date.now()
+  #setClock(): void {
+    const offsetMs = this.platformMs - Date.now()
     if (Math.abs(offsetMs - this.#disk.state.offsetMs) > 60_000) this.#disk.keep({ offsetMs })
   }
 }

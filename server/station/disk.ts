@@ -1,6 +1,6 @@
 /**
  * All that a node keeps. Whoever takes the disk away reads ids and ticket numbers: parcels are sealed to the platform, notes to the clerks, and of a session
- * there is only a hash. Writing is synchronous, so that changes never overtake each other.
+ * or an account there is only a hash. Writing is synchronous, so that changes never overtake each other.
  */
 import {
   closeSync,
@@ -21,8 +21,10 @@ import type { Kept } from '#contract/queue'
 
 export interface Held extends z.output<typeof Parcel> {
   officeId: string
-  /** Hash of the session that gave it. */
+  /** Hash of the account that gave it. */
   owner: string
+  /** When it was given, by the platform's clock as far as the node knew it; in milliseconds since 1970. */
+  cameAt: number
   /** Null: it is a file. */
   packageId: string | null
   /** Of its content, while that is kept. */
@@ -31,11 +33,13 @@ export interface Held extends z.output<typeof Parcel> {
   since: number
   /** When the platform last answered to it; 0: not yet. */
   triedAt: number
+  /** Hash of the session in which it was carried then. */
+  triedIn?: string
 }
 
 export interface State {
-  /** By the hash of session, device, post and office: the day on which the platform last let them in. */
-  admitted: Record<string, string>
+  /** By the hash of session, device, post and office: the day on which the platform last let them in, and the hash of their account. */
+  admitted: Record<string, { day: string; owner: string }>
   /** By office. */
   queues: Record<string, Kept>
   /** In the order in which they came. */

@@ -13,11 +13,11 @@ export type Session = Record<string, string>
 export interface Answer {
   status: number
   body: unknown
-  date: string | undefined
 }
 
 interface Asked {
   params: Record<string, string>
+  query?: Record<string, string>
   /** JSON, or as a string the bytes themselves. */
   body?: object | string
   /** Milliseconds of silence after which the platform counts as away. */
@@ -41,6 +41,8 @@ export class Line {
   readonly #platform: URL
   /** Why the platform did not answer when it was last asked; undefined: it did. */
   trouble: string | undefined = 'not asked yet'
+  /** Milliseconds by which its clock was ahead of this computer's at the last answer, rounded up to its second; undefined before the first. */
+  aheadMs: number | undefined
 
   constructor(platform: URL) {
     this.#platform = platform
@@ -63,8 +65,9 @@ export class Line {
   }
 
   /** @returns undefined when the platform was not reached, or asks to come back later */
-  async ask(operation: Operation, session: Session, { params, body, patience }: Asked): Promise<Answer | undefined> {
-    const path = placeOf(operation).replaceAll(/:(\w+)/g, (_, name: string) => params[name] ?? '')
+  async ask(operation: Operation, session: Session, { params, query, body, patience }: Asked): Promise<Answer | undefined> {
+    const place = placeOf(operation).replaceAll(/:(\w+)/g, (_, name: string) => params[name] ?? '')
+    const path = query === undefined ? place : `${place}?${new URLSearchParams(query).toString()}`
     const type = body === undefined ? {} : { 'content-type': typeof body === 'string' ? 'application/octet-stream' : 'application/json' }
     try {
       const answer = await new Promise<IncomingMessage>((done, fail) => {
@@ -73,7 +76,8 @@ export class Line {
         asking.end(typeof body === 'object' ? JSON.stringify(body) : body)
       })
       const { statusCode: status = 500, headers } = answer
-      const said = { status, body: JSON.parse(await text(answer)) as unknown, date: headers.date }
+      const said = { status, body: JSON.parse(await text(answer)) as unknown }
+      if (headers.date !== undefined) this.aheadMs = Date.parse(headers.date) + 1000 - Date.now()
       this.trouble = undefined
       return status >= 500 || status === 429 || status === 408 ? undefined : said
     } catch (error) {

@@ -34,7 +34,7 @@ async function run(): Promise<never> {
   console.log(`  SHA-256 ${new X509Certificate(cert).fingerprint256}`)
   for (let said = ''; ; await pause(roundMilliseconds)) {
     await carry(disk, line, desks).catch((error: unknown) => console.error(error))
-    const count = disk.state.parcels.filter(({ stands }) => stands === 'waiting').length
+    const count = disk.state.parcels.filter(({ stands }) => stands === 'waiting' || stands === 'paused').length
     const state = line.trouble === undefined ? '已连上 / reached' : `连不上 / not reached (${line.trouble})`
     const now = `${platform.origin} ${state} · ${count} 项待送出 / waiting`
     if (now !== said) console.log((said = now))

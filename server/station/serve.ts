@@ -5,15 +5,25 @@ import { isDeepStrictEqual } from 'node:util'
 import { signOut } from '#contract/identity'
 import { listParcels, nodeHeader, putParcel, removeParcel } from '#contract/node'
 import { type BodyOf, type Operation, type ParamsOf, placeOf, type ReturnsOf } from '#contract/operation'
-import { allTaken, callsOf, type Queue, withBrought, withCall, withTicket } from '#contract/queue'
+import { allTaken, callsOf, type Queue, withBrought, withCall, withNobodyLost, withTicket } from '#contract/queue'
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/stations'
-import { type Desks, ownerOf, sessionOf } from './desks.ts'
-import type { Disk } from './disk.ts'
-import type { Line, Session } from './line.ts'
+import { type Desks, sessionOf } from './desks.ts'
+import type { Disk, Held } from './disk.ts'
+import type { Line } from './line.ts'
 import type { Settings } from './settings.ts'
 
 /** What is kept at once: weeks of a busy station with its scans. Notes are written anew with every ticket, so they have a bound of their own. */
 const most = { parcels: 10_000, bytes: 4 * 1024 ** 3, noteBytes: 2 * 1024 ** 2 }
+
+/** A clerk's own parcels count twice: so nobody takes more than half of the room that the others have left. */
+function fits(parcels: readonly Held[], given: Held): boolean {
+  const counted = [...parcels, given].flatMap((one) => (one.owner === given.owner ? [one, one] : one))
+  return (
+    counted.length <= most.parcels &&
+    counted.reduce((sum, { bytes }) => sum + bytes, 0) <= most.bytes &&
+    Buffer.byteLength(JSON.stringify(counted.map(({ note }) => note))) <= most.noteBytes
+  )
+}
 
 const done = { done: true } as const
 
@@ -32,6 +42,11 @@ const invalid = (fields: { path: string; message: string }[]) =>
   new Refusal(400, 'INVALID', { zh: '送来的内容不对', en: 'What was sent is not right' }, fields)
 const full = () =>
   new Refusal(507, 'STORAGE_FULL', { zh: '站点主机存不下了，请清理它的硬盘', en: 'The station node has no room; free its disk' })
+const shareUsed = () =>
+  new Refusal(507, 'STORAGE_FULL', {
+    zh: '您在站点主机上存的件太多了，请等它们送出，或清掉被退回的',
+    en: 'You have used your share of the station node; wait until it is sent, or put away what was refused',
+  })
 const unknown = () =>
   new Refusal(503, 'OFFLINE', {
     zh: '连不上平台，站点主机还不认识这次登录，请等网络恢复',
@@ -46,7 +61,8 @@ interface Call<O> {
   params: ParamsOf<O>
   body: BodyOf<O>
   queue: Queue
-  session: Session
+  /** Hash of the clerk's account. */
+  owner: string
 }
 
 interface Own {
@@ -63,7 +79,7 @@ function answered(disk: Disk, line: Line, desks: Desks): Own[] {
   }
   return [
     own(getQueue, ({ queue }) => queue),
-    own(putQueue, ({ officeId, queue, body }) => keep(officeId, withBrought(queue, body))),
+    own(putQueue, ({ officeId, queue, body }) => keep(officeId, withNobodyLost(queue, withBrought(queue, body)))),
     own(callTicket, ({ officeId, queue, body }) => keep(officeId, withCall(queue, body))),
     own(putTicket, ({ officeId, queue, params, body }) => {
       const taken = withTicket(queue, params.ticketId, body.lane)
@@ -75,16 +91,13 @@ function answered(disk: Disk, line: Line, desks: Desks): Own[] {
       reached: line.isUp,
       items: disk.state.parcels.flatMap(({ id, note, stands, officeId: of }) => (of === officeId ? { id, note, stands } : [])),
     })),
-    own(putParcel, ({ officeId, session, params: { parcelId: id }, body: { packageId, sealed, note } }) => {
+    own(putParcel, ({ officeId, owner, params: { parcelId: id }, body: { packageId, sealed, note } }) => {
       const { parcels } = disk.state
       if (parcels.some((one) => one.id === id)) return done
-      const bytes = parcels.reduce((sum, one) => sum + one.bytes, sealed.length)
-      const noteBytes = Buffer.byteLength(JSON.stringify([note, ...parcels.map((one) => one.note)]))
-      if (parcels.length >= most.parcels || bytes > most.bytes || noteBytes > most.noteBytes) throw full()
-      disk.keepParcel(
-        { id, officeId, owner: ownerOf(session), packageId, note, stands: 'waiting', bytes: sealed.length, since: Date.now(), triedAt: 0 },
-        sealed,
-      )
+      const times = { cameAt: desks.platformMs, since: Date.now(), triedAt: 0 }
+      const given: Held = { id, officeId, owner, packageId, note, stands: 'waiting', bytes: sealed.length, ...times }
+      if (!fits(parcels, given)) throw shareUsed()
+      disk.keepParcel(given, sealed)
       return done
     }),
     own(removeParcel, ({ officeId, params }) => {
@@ -142,7 +155,7 @@ export function serving({ own: { origin }, offices }: Settings, disk: Disk, line
     const body = await bodyOf(operation, request)
     // Read anew: another desk may have called while the body came.
     const latest = () => desks.findQueue(officeId) ?? verdict.queue
-    send(response, 200, work({ officeId, params, body, queue: latest(), session }))
+    send(response, 200, work({ officeId, params, body, queue: latest(), owner: verdict.owner }))
     // The platform has a copy, for residents' phones. One that is lost on the way is made good at the next request.
     if (verdict.theirs !== undefined && !isDeepStrictEqual(verdict.theirs.today, latest().today))
       await line.ask(putQueue, session, { params, body: latest().today })

@@ -131,12 +131,16 @@ beforeAll(async () => {
   await once(free.close(), 'close')
   folder = join(place.dataDir, 'station')
   await startNode()
+  keys = await keysOf(luo.on(atNode))
+})
+
+async function keysOf(clerk: Person): Promise<Keys> {
   const { publicKey, privateKey } = await generateKeyPair('ES256')
   const { x = '', y = '' } = await exportJWK(publicKey)
-  const { keyId } = await luo.on(atNode).call(putDeviceKey, { body: { kty: 'EC', crv: 'P-256', x, y } })
-  const [{ seal }, { key }] = await Promise.all([luo.on(atNode).call(getPackageKeys), luo.on(atNode).call(getCounterKey, { params })])
-  keys = { accountId: luo.accountId, device: { keyId, privateKey }, platform: seal, counter: key }
-})
+  const { keyId } = await clerk.call(putDeviceKey, { body: { kty: 'EC', crv: 'P-256', x, y } })
+  const [{ seal }, { key }] = await Promise.all([clerk.call(getPackageKeys), clerk.call(getCounterKey, { params })])
+  return { accountId: clerk.accountId, device: { keyId, privateKey }, platform: seal, counter: key }
+}
 
 afterAll(async () => {
   await killNode()
@@ -207,9 +211,22 @@ test('two desks share one queue through a silent line and a power cut, and the p
   expect(twice.fields).toMatchObject([{ path: 'body.tickets' }])
 })
 
+test('whoever a copy leaves out stands among the skipped and gets their place back, and the audit names who brought it', async () => {
+  const { today } = await pan.on(atNode).call(getQueue, { params })
+  const without = { ...today, tickets: today.tickets.filter(({ number }) => number !== 2) }
+  expect(await pan.on(atNode).call(putQueue, { params, body: without })).toMatchObject({ waiting: [{ number: 3 }], missed: [2] })
+  const last = sql`select actor_name, row_count from platform.audit where operation = 'stations.putQueue' order by at desc limit 1`
+  await expect.poll(() => place.inside((ctx) => ctx.find(last))).toEqual({ actorName: '盘小梅', rowCount: 1 })
+  setLine('cut')
+  expect((await pan.on(atNode).call(putQueue, { params, body: { ...today, tickets: [] } })).missed).toEqual([2, 3])
+  const { waiting } = await luo.on(atNode).call(callTicket, { params, body: { act: 'BACK', desk: 1, number: 2 } })
+  expect(waiting).toMatchObject([{ number: 2 }])
+  setLine('up')
+})
+
 let seq = 0
-const written = (operation: Operation, input: object): Waiting => ({
-  ...actFor(operation, input, { postId: luo.postId, sights: new Sights() }),
+const written = (operation: Operation, input: object, { postId } = luo): Waiting => ({
+  ...actFor(operation, input, { postId, sights: new Sights() }),
   seq: (seq += 1),
 })
 
@@ -290,6 +307,55 @@ test('a clerk of another office leaves nothing on it, and its own cannot make it
     return { parcels: state.parcels.map((one) => ({ ...one, note: 'n'.repeat(600_000) })) }
   })
   expect(await give(pan, {})).toBe(507)
+  await restart(() => ({ parcels: [] }))
+})
+
+test('one clerk cannot take the room of the others', async () => {
+  setLine('cut')
+  const body = { packageId: null, sealed: 'x', note: 'n' }
+  const give = async (by: Person) => (await by.on(atNode).ask(putParcel, { params: { ...params, parcelId: randomUUID() }, body })).status
+  expect(await give(pan)).toBe(200)
+  await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, note: 'n'.repeat(1024 ** 2) })) }))
+  setLine('up')
+  expect([await give(pan), await give(await pan.elsewhere(place.house)), await give(luo)]).toEqual([507, 507, 200])
+  await restart(() => ({ parcels: [] }))
+})
+
+test('what she gave it before her session ended arrives when she signs in on any computer; what was given afterwards does not', async () => {
+  const { person: bai } = await deskAt(place, '白小兰', town)
+  const hers = await keysOf(bai.on(atNode))
+  await expect.poll(() => statusOf(bai)).toBe(200)
+  setLine('cut')
+  async function give() {
+    const scans = [{ fileId: randomUUID(), name: '户口簿.pdf', mediaType: 'application/pdf' }]
+    const answers = { applicant: somebody(), account: '6230000000001234', delivery: 'ELECTRONIC', scans }
+    const application = { procedure: 'service.old-age-allowance', version: 1, areaCode: village, answers }
+    const opening = await openingOf(undefined, params.organisationId, application)
+    const act = written(openCase, opening, bai)
+    const note = { caseId: opening.params.caseId, by: '白小兰', at: act.deviceAt }
+    for await (const [parcelId, body] of parcelsOf(act, note, hers, () => Promise.resolve(new Blob([scan]))))
+      await bai.on(atNode).call(putParcel, { params: { ...params, parcelId }, body })
+    return opening.params
+  }
+  const before = await give()
+  await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, cameAt: one.cameAt - 5000 })) }))
+  const { sessionId } = await bai.call(me)
+  await bai.call(revokeSession, { params: { sessionId } })
+  const after = await give()
+  setLine('up')
+  const held = async () => (await pan.on(atNode).call(listParcels, { params })).items
+  const stands = async () => (await held()).map((one) => one.stands)
+  await expect.poll(stands).not.toContain('waiting')
+  for (const { id } of await held()) await pan.on(atNode).call(removeParcel, { params: { ...params, parcelId: id } })
+  expect(await stands()).toEqual(['paused', 'paused', 'paused', 'paused'])
+  // Nobody else's word on when it came counts.
+  const [{ id: fileId = '' } = {}, query] = [(await held())[2], { keptAt: new Date(Date.now() - 60_000).toISOString() }]
+  const body = readFileSync(join(folder, 'sealed', fileId))
+  expect((await pan.refusal(putPackedFile, { params: { fileId }, query, body })).code).toBe('PACKAGE_SESSION_ENDED')
+
+  expect(await statusOf(await bai.elsewhere(place.house))).toBe(200)
+  await expect.poll(stands).toEqual(['arrived', 'arrived', 'refused', 'refused'])
+  expect(await Promise.all([before, after].map(async (one) => (await pan.ask(getCase, { params: one })).status))).toEqual([200, 404])
   await restart(() => ({ parcels: [] }))
 })
 

@@ -55,6 +55,13 @@ export class Person {
     return new Person(this.#app, { ...this.#signedIn, postId })
   }
 
+  /** The same person, signed in once more, on another device. */
+  async elsewhere({ jobsPool, services }: House): Promise<Person> {
+    const deviceId = randomUUID()
+    const token = await transact(jobsPool, (ctx) => services.identity.openSession(ctx, this.accountId, deviceId, '另一台设备'))
+    return new Person(this.#app, { ...this.#signedIn, token, deviceId })
+  }
+
   get accountId(): string {
     return this.#signedIn.accountId
   }

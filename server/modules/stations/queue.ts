@@ -66,13 +66,16 @@ export async function putTicket(
 export const callTicket = async (ctx: Context, station: Station, call: BodyOf<typeof contract.callTicket>): Promise<Queue> =>
   keep(ctx, station, withCall(await getInTurn(ctx, station), call))
 
-/** Audited when more numbers came or went than by one key at a desk. A station node sends a copy after each key, and those are not. */
+/** Audited when more numbers came or went than by one key at a desk, or anybody lost their place without being called. A station node sends a copy after each key, and those are not. */
 export async function putQueue(ctx: Context, station: Station, brought: QueueDay): Promise<Queue> {
   const before = await getInTurn(ctx, station)
   const queue = withBrought(before, brought)
-  const gone = before.today.tickets.filter(({ id }) => !queue.today.tickets.some((one) => one.id === id)).length
+  const gone = before.today.tickets.filter(({ id, state }) => {
+    const now = queue.today.tickets.find((one) => one.id === id)
+    return now === undefined || (state === 'WAITING' && now.state === 'MISSED')
+  })
   const come = queue.today.taken - before.today.taken
-  if (Math.max(come, gone) > 1)
-    ctx.audit({ operation: 'stations.putQueue', county: station.county, subjectId: station.id, rows: come + gone })
+  if (Math.max(come, gone.length) > 1 || gone.some(({ state }) => state !== 'CALLED'))
+    ctx.audit({ operation: 'stations.putQueue', county: station.county, subjectId: station.id, rows: come + gone.length })
   return keep(ctx, station, queue)
 }

@@ -2,7 +2,7 @@
  * Hand-over without a network: a package signed by the recorder's phone is carried by somebody else, delivered, delivered again, altered,
  * forged. Sealed here by JOSE alone, as other software would read the contract.
  *
- * Seen to fail: with the type of the signature not looked at, with `ended` always false, with the hash not compared, with acts done in the
+ * Seen to fail: with the type of the signature not looked at, with the end of the session not looked at, with the hash not compared, with acts done in the
  * name of the carrier.
  */
 import { randomBytes, randomUUID } from 'node:crypto'

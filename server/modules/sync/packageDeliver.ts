@@ -19,17 +19,25 @@ import {
   type Within,
 } from '#platform'
 import { executeAct } from './acts.ts'
+import type { Device } from './packageKeys.ts'
 import { type Opened, openFile, openPackage } from './packageOpen.ts'
 
 type Receipt = z.output<typeof ReceiptContent>
 
 /** @throws DomainError those of `openPackage`, PACKAGE_SESSION_ENDED, ID_TAKEN, INVALID when the address names another package */
-export async function deliver(ctx: Context, services: Services, packageId: string, sealed: string): Promise<z.output<typeof Delivered>> {
+export async function deliver(
+  ctx: Context,
+  services: Services,
+  packageId: string,
+  sealed: string,
+  keptAt?: string,
+): Promise<z.output<typeof Delivered>> {
   const opened = await openPackage(ctx, services.secrets, sealed)
   if (opened.content.packageId !== packageId) {
     throw new DomainError('INVALID', { fields: [{ path: 'path.packageId', message: anotherId }] })
   }
   const before = await stored(ctx, opened)
+  if (before === undefined) refuseEnded(ctx, opened.device, keptAt)
   const receipt = before ?? (await take(ctx, services, opened))
   const { refused } = await ctx.get(sql<{ refused: number }>`
     select count(*)::int as refused from sync.act
@@ -45,12 +53,22 @@ export async function deliver(ctx: Context, services: Services, packageId: strin
 }
 
 /** Keeps a file as its author's; delivered again, or sent by the author too, it is one. @throws DomainError those of `deliver` and of `Files` */
-export async function deliverFile(within: Within, { secrets, files }: Services, id: string, sealed: unknown): Promise<void> {
+export async function deliverFile(
+  within: Within,
+  { secrets, files }: Services,
+  id: string,
+  sealed: unknown,
+  keptAt?: string,
+): Promise<void> {
   const { fileId, name, bytes, device } = await openFile(within, secrets, Buffer.isBuffer(sealed) ? sealed.toString('latin1') : '')
   if (fileId !== id) throw new DomainError('INVALID', { fields: [{ path: 'path.fileId', message: anotherId }] })
   const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
-  if ((await within((ctx) => files.find(ctx, id, sent, device.accountId))) !== undefined) return
-  if (device.ended) throw sessionEnded()
+  const isThere = await within(async (ctx) => {
+    const found = await files.find(ctx, id, sent, device.accountId)
+    if (found === undefined) refuseEnded(ctx, device, keptAt)
+    return found !== undefined
+  })
+  if (isThere) return
   const prepared = await files.prepare(bytes)
   await within((ctx) => files.put(ctx, id, name, prepared, device.accountId))
 }
@@ -67,7 +85,6 @@ async function stored(ctx: Context, { content: { packageId, accountId }, hash }:
 }
 
 async function take(ctx: Context, services: Services, { content, hash, device }: Opened): Promise<Receipt> {
-  if (device.ended) throw sessionEnded()
   const { packageId, accountId, acts } = content
   const posts = await services.identity.posts(ctx, accountId)
   const { name, subjectId, personId, sessionId } = device
@@ -109,9 +126,13 @@ function sign(secrets: Secrets, receipt: Receipt): Promise<string> {
     .sign(pair.privateKey)
 }
 
-const sessionEnded = () =>
-  cannot(
+/** A thief can sign any date, so the device's is not asked. Since when it was kept only its author may say, signed in anew. */
+function refuseEnded(ctx: Context, { accountId, endsAt }: Device, keptAt: string | undefined): void {
+  const signedBy = keptAt !== undefined && accountId === ctx.account.id ? new Date(keptAt) : ctx.now
+  if (Math.min(signedBy.getTime(), ctx.now.getTime()) < Date.parse(endsAt)) return
+  throw cannot(
     'PACKAGE_SESSION_ENDED',
     '打包的手机已退出登录，或被本人撤销，包裹里的事一件也没有办。请本人重新登录：事都还在手机里，联网后会自己发出，也可以重新打包。',
     'The phone that packed this was signed out or revoked; nothing in it was done. Its author should sign in again: everything is still on the phone, and will be sent or can be packed again.',
   )
+}

@@ -3,7 +3,7 @@ import { createPublicKey } from 'node:crypto'
 import { calculateJwkThumbprint, type JWK } from 'jose'
 import type * as contract from '#contract/packages'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { attempt, type Context, DomainError, mustBeFresh, type Secrets, sql, standingAt, trustedKeys, trustKey } from '#platform'
+import { attempt, type Context, DomainError, mustBeFresh, type Secrets, sql, trustedKeys, trustKey } from '#platform'
 
 /** What these keys are trusted for, as the ledger names it. */
 const purpose = 'sync.device'
@@ -58,8 +58,8 @@ export interface Device {
   subjectId: string | null
   personId: string | null
   sessionId: string
-  /** The session was signed out, revoked or has run out, or the account is closed: what the device signs counts no more. */
-  ended: boolean
+  /** When the session is signed out, revoked or runs out, or the account is closed: what the device signs from then on does not count. */
+  endsAt: string
 }
 
 export async function findDevice(ctx: Context, keyId: string): Promise<Device | undefined> {
@@ -67,8 +67,7 @@ export async function findDevice(ctx: Context, keyId: string): Promise<Device | 
   if (trusted === undefined) return undefined
   const whose = await ctx.find(sql<Omit<Device, 'key'>>`
     select s.account_id, s.id as "sessionId", a.name, a.subject_id, a.person_id,
-      s.revoked_at is not null or s.expires_at <= ${ctx.now} or a.closed_at is not null as ended
+      least(s.revoked_at, s.expires_at, a.closed_at, ${trusted.until}::timestamptz, ${trusted.withdrawnAsOf}::timestamptz) as ends_at
     from platform.session s join platform.account a on a.id = s.account_id where s.id = ${trusted.holderId}`)
-  if (whose === undefined) return undefined
-  return { ...whose, key: trusted.key, ended: whose.ended || standingAt(trusted, ctx.now) !== 'TRUSTED' }
+  return whose && { ...whose, key: trusted.key }
 }

@@ -26,10 +26,14 @@ export function routes(services: Services): Handled[] {
     ),
     handle(packages.getPackageKeys, () => Promise.resolve(platformKeys(services.secrets))),
     handle(packages.putDeviceKey, (ctx, { body }) => putDeviceKey(ctx, services.secrets, body)),
-    handle(packages.putPackage, (ctx, { params, body }) => deliver(ctx, services, params.packageId, body.sealed), packageLimit),
+    handle(
+      packages.putPackage,
+      (ctx, { params, query, body }) => deliver(ctx, services, params.packageId, body.sealed, query.keptAt),
+      packageLimit,
+    ),
     handleInSteps(
       packages.putPackedFile,
-      ({ params, body }, within) => done(deliverFile(within, services, params.fileId, body)),
+      ({ params, query, body }, within) => done(deliverFile(within, services, params.fileId, body, query.keptAt)),
       fileLimit,
     ),
   ]

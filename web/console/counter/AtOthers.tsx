@@ -36,7 +36,9 @@ export function AtOthers({ desk }: { desk: Desk }) {
           return (
             <li key={caseId}>
               <b>{name || t('counter.node.some')}</b>
-              <Mark tone={stands === 'refused' ? 'bad' : 'wait'}>{t(`counter.stands.${stands}`)}</Mark>
+              <Mark tone={stands === 'refused' ? 'bad' : 'wait'}>
+                {stands === 'paused' ? t('counter.node.paused', { by }) : t(`counter.stands.${stands}`)}
+              </Mark>
               <small>{[words && say(words), t('counter.node.by', { by }), showMoment(at, language)].filter(Boolean).join(' · ')}</small>
               {stands === 'refused' && (
                 <p className="note">
@@ -59,7 +61,7 @@ export function TakenAlready({ desk, code, answers }: { desk: Desk; code: string
   const t = useT()
   const language = useLanguage()
   const name = peopleIn(answers)[0]?.[1].name
-  const same = useOthers(desk).find((one) => one.stands === 'waiting' && one.code === code && one.name !== '' && one.name === name)
+  const same = useOthers(desk).find((one) => one.stands !== 'refused' && one.code === code && one.name !== '' && one.name === name)
   if (same === undefined) return null
   return (
     <p className="note" role="status">
