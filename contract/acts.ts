@@ -13,6 +13,8 @@ export const acts: Record<string, { zh: string; en: string }> = {
   'partners.getGivenCase': { zh: '对接系统读取办件', en: 'A connected system reads a case' },
   'partners.moveGivenCase': { zh: '对接系统办理办件', en: 'A connected system takes a step in a case' },
   'partners.moveGiven': { zh: '对接系统办理随手拍', en: 'A connected system takes a step in a report' },
+  'agencies.agency.closed': { zh: '撤销办事机构', en: 'Close an agency' },
+  'agencies.closeAgency': { zh: '提出撤销办事机构', en: 'Ask to close an agency' },
   'agencies.agency.charged': { zh: '规定本地一类事由哪个部门办', en: 'Say which department answers for a matter here' },
   'services.catalogue.amended': { zh: '调整事项目录', en: 'Amend the catalogue of items' },
   'cases.getCase': { zh: '查看办件', en: 'Read a case' },

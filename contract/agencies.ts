@@ -4,7 +4,7 @@ import { areaLevels } from './areas.ts'
 import { operation } from './operation.ts'
 import { agencyKinds } from './roles.ts'
 import { vocabulary } from './vocabulary.ts'
-import { Id, idParams } from './words.ts'
+import { Done, Id, idParams, line } from './words.ts'
 
 /** Fields of government that residents have to do with. `ANY`: whatever nobody else answers for. Source: domain.md §4.1, 国发〔2022〕5号. */
 export const matters = vocabulary({
@@ -50,6 +50,14 @@ export const Agency = z.object({
   matters: z.array(z.enum(matters)),
 })
 
+const WithOthers = Agency.extend({
+  departments: z.array(Agency),
+  /** Of a township's centre: those of its villages. */
+  stations: z.array(Agency),
+  /** Other places that it serves, since theirs was closed. */
+  alsoFor: z.array(z.object({ code: z.string(), name: z.string() })),
+})
+
 export const listAnswering = operation({
   id: 'agencies.listAnswering',
   method: 'GET',
@@ -67,7 +75,7 @@ export const getAgency = operation({
   summary: { zh: '一个办事机构和它下面的部门', en: 'One agency, and the departments of its place' },
   access: { public: true },
   params: idParams('agencyId'),
-  returns: Agency.extend({ departments: z.array(Agency) }),
+  returns: WithOthers,
   fails: ['NOT_FOUND'],
 })
 
@@ -82,6 +90,20 @@ export const putCharge = operation({
   params: idParams('agencyId').extend({ matter: z.enum(matters) }),
   /** An agency of the same place. */
   body: z.strictObject({ answeredBy: Id }),
-  returns: Agency.extend({ departments: z.array(Agency) }),
+  returns: WithOthers,
   fails: ['KIND_NOT_APPLICABLE'],
+})
+
+/** From today on, and for good. Its successor gets its matters, cases, mandates and registers; bookings are called off; its posts and keys end. */
+export const closeAgency = operation({
+  id: 'agencies.closeAgency',
+  method: 'PUT',
+  path: '/agencies/:agencyId/closing',
+  summary: { zh: '撤销一个办事机构，由另一个接办（双人办理）', en: 'Close an agency and name its successor; two people' },
+  access: { may: 'change:agency', within: 'agencyId', afterEnd: true, expect: heads },
+  params: idParams('agencyId'),
+  /** `successorId`: the agency above it, or one of its own kind below that. `source`: the document that says so. */
+  body: z.strictObject({ successorId: Id, source: line(120) }),
+  returns: Done,
+  fails: ['ASK_SUPERIOR', 'KIND_NOT_APPLICABLE', 'ENDED', 'AGREEMENT_NEEDED'],
 })

@@ -57,6 +57,12 @@ test('the head of an agency fills in its telephone, and a member finds on the ph
   await inBothThemes(head, 'console-agency')
   await record.getByRole('button', { name: '保存' }).click()
   await head.getByRole('row', { name: /0873-5221234/ }).waitFor()
+  await record.getByRole('button', { name: '撤销这个机构' }).click()
+  await record.getByLabel('由哪个机构接办').selectOption({ label: '金平县民政局' })
+  await record.getByLabel('依据的文件').fill('金编发〔2026〕3号')
+  await keepPicture(head, 'console-agency-closing')
+  await record.getByRole('button', { name: '提出撤销' }).click()
+  await record.getByText('由金平县民政局接办').waitFor()
 
   const member = await faces.openAs('李阿普', '/services')
   await member.getByRole('link', { name: '办事找谁' }).click()

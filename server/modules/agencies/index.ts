@@ -9,6 +9,7 @@ export {
   agenciesAbove,
   agenciesOf,
   agencyPlacesOf,
+  andSucceeded,
   findPlaces,
   findPlacesNamed,
   placeName,
@@ -23,7 +24,7 @@ export { areaOf, listAnswering, type Office, officesFor, sayOfAgencies } from '.
 export const agencies: Module = {
   name: 'agencies',
   tables,
-  handlers: () => routes,
+  handlers: routes,
   // An installation that is older than the agencies gets them at its next start.
   async whileOpen({ pool }) {
     await transact(pool, fillOnce)

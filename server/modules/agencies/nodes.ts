@@ -20,11 +20,19 @@ export async function agenciesAbove(ctx: Context, path: string): Promise<Pick<No
   return rows[0]?.path === path ? rows.slice(1) : undefined
 }
 
-/** Who does the work of a place: itself, or once an agency is closed the nearest above it. */
+/** Who does the work of a place: itself, or once an agency is closed its successor. */
 export const successorOf = async (
   ctx: Context,
   place: Pick<Node, 'id' | 'name' | 'path' | 'ended'>,
-): Promise<Pick<Node, 'id' | 'name' | 'path'>> => (place.ended ? (await agenciesAbove(ctx, place.path))?.[0] : undefined) ?? place
+): Promise<Pick<Node, 'id' | 'name' | 'path'>> =>
+  (place.ended
+    ? await ctx.find(sql<Pick<Node, 'id' | 'name' | 'path'>>`
+      select s.id, s.name, s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where g.id = ${place.id}`)
+    : undefined) ?? place
+
+/** SQL: an array of the id of a place, and those of the closed agencies whose work it does. */
+export const andSucceeded = (id: string) =>
+  sql<string[]>`(${id}::uuid || array(select g.id from agencies.agency g where g.successor_id = ${id}))`
 
 /** The path of all those to whom a place speaks: a department of a government speaks to the offices and stations below that government. */
 export const reachOf = (path: string): string => path.replace(/(?<=\/)d\d{1,2}\/$/, '')

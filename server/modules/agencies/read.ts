@@ -2,14 +2,13 @@
 import type { ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/agencies'
 import { type Context, DomainError, type RawBuilder, relation, sql } from '#platform'
-import { successorOf } from './nodes.ts'
 
 type Agency = ReturnsOf<typeof contract.getAgency>['departments'][number]
 
 const read = (ctx: Context, which: RawBuilder<unknown>): Promise<Agency[]> =>
   ctx.query(sql<Agency>`
     select g.id, g.name, g.kind, a.level, g.area_code, a.short_name as "areaName", g.address, g.phone, g.hours,
-      array(select c.matter from agencies.charge c where c.agency_id = g.id order by c.matter) as matters
+      array(select c.matter from agencies.charge c where c.agency_id = g.id and c.area_code = g.area_code order by c.matter) as matters
     from agencies.agency g join areas.area a on a.code = g.area_code ${which}`)
 
 /** Who answers, the nearest first: at each level whoever has the matter, else whoever takes what nobody else answers for. */
@@ -17,9 +16,9 @@ export const listAnswering = (ctx: Context, area: string, matter: string): Promi
   read(
     ctx,
     sql`
-    join lateral (select c.agency_id from agencies.charge c where c.area_code = a.code and c.matter in (${matter}, 'ANY')
-      order by c.matter = 'ANY' limit 1) c on c.agency_id = g.id
-    where a.code = any(select unnest(above || code) from areas.area where code = ${area}) and g.closed_on is null order by a.code desc`,
+    where g.id in (select distinct on (c.area_code) c.agency_id from agencies.charge c
+      where c.area_code = any(select unnest(above || code) from areas.area where code = ${area}) and c.matter in (${matter}, 'ANY')
+      order by c.area_code, c.matter = 'ANY') order by a.code desc`,
   )
 
 /** @throws DomainError NOT_FOUND */
@@ -33,13 +32,20 @@ export async function find(ctx: Context, id: string): Promise<Agency> {
 export const areaOf = async (ctx: Context, id: string): Promise<string> =>
   (await ctx.get(sql<{ areaCode: string }>`select area_code from agencies.agency where id = ${id}`)).areaCode
 
-/** With the departments of its place. @throws DomainError NOT_FOUND */
+/** With the departments or stations below it. @throws DomainError NOT_FOUND */
 export async function get(ctx: Context, id: string): Promise<ReturnsOf<typeof contract.getAgency>> {
-  const [agency, departments] = await Promise.all([
+  const [agency, below, alsoFor] = await Promise.all([
     find(ctx, id),
-    read(ctx, sql`where g.parent_id = ${id} and g.kind = 'DEPARTMENT' and g.closed_on is null order by length(g.path), g.path`),
+    read(
+      ctx,
+      sql`where g.parent_id = ${id} and g.kind in ('DEPARTMENT', 'STATION') and g.closed_on is null order by length(g.path), g.path`,
+    ),
+    ctx.query(sql<{ code: string; name: string }>`
+      select a.code, a.short_name as name from agencies.agency g join agencies.agency s on s.id = g.successor_id join areas.area a on a.code = g.area_code
+      where s.id = ${id} and g.kind = s.kind and g.area_code <> s.area_code order by a.code`),
   ])
-  return { ...agency, departments }
+  const ofKind = (wanted: Agency['kind']) => below.filter(({ kind }) => kind === wanted)
+  return { ...agency, departments: ofKind('DEPARTMENT'), stations: ofKind('STATION'), alsoFor }
 }
 
 /** What agencies say of themselves, as their register has it. */
@@ -57,23 +63,21 @@ export interface Office {
 
 /**
  * Who answers for each of these in a place, in order; undefined where nobody does. The matter `GOVERNMENT` asks for the government of the place itself.
- * Where all that would are closed, the office above does.
  */
 export async function officesFor(
   ctx: Context,
   area: string,
   wanted: readonly { matter: string; level: string }[],
 ): Promise<(Office | undefined)[]> {
-  const rows = await ctx.query(sql<Office & { n: number; ended: boolean }>`
-    select w.n::int, g.id, g.path, g.name, g.ended
+  const rows = await ctx.query(sql<Office & { n: number }>`
+    select w.n::int, g.id, g.path, g.name
     from unnest(${wanted.map(({ matter }) => matter)}::text[], ${wanted.map(({ level }) => level)}::text[]) with ordinality as w(matter, level, n)
     join areas.area own on own.code = ${area} join areas.area a on a.code = any(own.above || own.code) and a.level = w.level
-    join lateral (select g.id, g.path, g.name, g.closed_on is not null as ended from agencies.charge c join agencies.agency d on d.id = c.agency_id
+    join lateral (select g.id, g.path, g.name from agencies.charge c join agencies.agency d on d.id = c.agency_id
       join agencies.agency g on g.id = case when w.matter = 'GOVERNMENT' and d.kind = 'DEPARTMENT' then d.parent_id else d.id end
-      where c.area_code = a.code and c.matter in (w.matter, 'ANY') order by ended, c.matter = 'ANY' limit 1) g on true`)
-  const offices = await Promise.all(rows.map((row) => successorOf(ctx, row)))
+      where c.area_code = a.code and c.matter in (w.matter, 'ANY') order by c.matter = 'ANY' limit 1) g on true`)
   return wanted.map((_, i) => {
-    const found = offices[rows.findIndex(({ n }) => n === i + 1)]
+    const found = rows.find(({ n }) => n === i + 1)
     return found === undefined ? undefined : { id: found.id, path: found.path, name: found.name }
   })
 }

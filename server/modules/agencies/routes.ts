@@ -1,5 +1,6 @@
 import * as contract from '#contract/agencies'
-import { type Context, DomainError, handle, type Handled, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, done, handle, type Handled, type Node, type Services, sql, wrong } from '#platform'
+import { closeAgency } from './close.ts'
 import { find, get, listAnswering } from './read.ts'
 
 /** Who answers for a matter in the place of this agency. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
@@ -10,7 +11,9 @@ async function charge(ctx: Context, node: Node, matter: string, answeredBy: stri
       sentence: { zh: '部门分工由本级政府规定，请由政府办理。', en: 'Who answers for what is laid down by the government of the place.' },
     })
   }
-  const there = await ctx.find(sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${here.areaCode}`)
+  const there = await ctx.find(
+    sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${here.areaCode} and closed_on is null`,
+  )
   if (there === undefined) throw wrong('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
   await ctx.query(sql`
     insert into agencies.charge (area_code, matter, agency_id) values (${here.areaCode}, ${matter}, ${answeredBy})
@@ -19,8 +22,9 @@ async function charge(ctx: Context, node: Node, matter: string, answeredBy: stri
   return get(ctx, node.id)
 }
 
-export const routes: Handled[] = [
+export const routes = (services: Services): Handled[] => [
   handle(contract.listAnswering, async (ctx, { query }) => ({ items: await listAnswering(ctx, query.area, query.matter) })),
   handle(contract.getAgency, (ctx, { params }) => get(ctx, params.agencyId)),
   handle(contract.putCharge, (ctx, { node, params, body }) => charge(ctx, node, params.matter, body.answeredBy)),
+  handle(contract.closeAgency, (ctx, { node, body }) => done(closeAgency(ctx, services, node, body))),
 ]

@@ -1,10 +1,11 @@
 /** What happens when time runs out: the machine takes its step, or whoever stands one level above gets the task. */
 import { randomUUID } from 'node:crypto'
-import { findPlaces, type Office, successorOf } from '#agencies'
+import { findPlaces, type Office } from '#agencies'
 import type { OpenWork } from '#organisations'
 import { type Context, type Job, type RawBuilder, type Services, sql } from '#platform'
 import { clocksOf, dueHere, isOffice, machineStep, permissionOf, waitOf, waitsFor } from '#procedures'
 import { addDays, dayOf } from '#rules'
+import { handOverRest } from './handOver.ts'
 import { move, reckonAgain, tellMoved } from './move.ts'
 import { handsIn, placeFor } from './sides.ts'
 import { followOffices } from './turns.ts'
@@ -17,7 +18,7 @@ export const keepTime = (services: Services): Job => ({
   name: 'cases.keepTime',
   cron: '10 16 * * *',
   async steps(within) {
-    await within(handUp)
+    await within(handOverRest)
     const due = await within((ctx) => lookAt(ctx, sql`look_on <= ${dayOf(ctx.now)} order by look_on`))
     for (const one of due) {
       await within((ctx) => look(ctx, services, one)).catch(async (error: unknown) => {
@@ -103,21 +104,6 @@ export async function openAt(ctx: Context, { id }: { id: string }): Promise<Open
     select count(distinct case_id)::int as count from cases.turn where node_id = ${id} and done_on is null`)
   const effect = { zh: `等这里办理的${count}件办件会转给上级。`, en: `Cases that wait here (${count}) go to the superior.` }
   return { effects: count === 0 ? [] : [effect], blockers: [] }
-}
-
-/** What waits at an agency that is closed waits at the office above, with the time it had. */
-async function handUp(ctx: Context): Promise<void> {
-  const closed = await ctx.query(sql<Office>`
-    select id, path, name from agencies.agency g
-    where closed_on is not null and exists (select from cases.turn t where t.node_id = g.id and t.done_on is null)`)
-  for (const office of closed) {
-    const above = await successorOf(ctx, { ...office, ended: true })
-    const moved = await ctx.query(sql<Found>`
-      update cases.turn t set node_id = ${above.id}, path = ${above.path},
-        first = first and not exists (select from cases.turn b where b.county = t.county and b.case_id = t.case_id and b.node_id = ${above.id})
-      where node_id = ${office.id} and done_on is null and node_id <> ${above.id} returning county, case_id as id`)
-    for (const { county, id } of moved) ctx.emit({ type: 'cases.case.raised', county, nodeId: above.id, path: above.path, subjectId: id })
-  }
 }
 
 /** Does it wait at an organisation that has ended? */

@@ -6,6 +6,7 @@ import { follow, tellFollowers } from './chosen.ts'
 import { ofClasses } from './classes.ts'
 import { keepMinutes, keepTime, openAt } from './clock.ts'
 import { consequences } from './consequences.ts'
+import { followClosings } from './handOver.ts'
 import { measures } from './measures.ts'
 import { packClosed } from './pack.ts'
 import { openPast } from './past.ts'
@@ -42,7 +43,7 @@ export const cases: Module = {
   name: 'cases',
   tables,
   handlers: routes,
-  projections: [tellOffices, tellFollowers, followingMoves('cases', ['cases.turn', ['cases.case', 'shown_below']])],
+  projections: [followClosings, tellOffices, tellFollowers, followingMoves('cases', ['cases.turn', ['cases.case', 'shown_below']])],
   tasks: tasksOf,
   provides() {
     provideOpenWork(openAt)

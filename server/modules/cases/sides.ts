@@ -51,15 +51,21 @@ export function asOneself({ account }: Context, whole: Whole): Reader {
   return { own, sides: [...(own ? asApplicant(whole).sides : []), ...named] }
 }
 
-/** An office, in the post that acts there. @param raised sides that were handed up to it */
-export function asOffice({ post }: Context, whole: Whole, node: Pick<Node, 'id'>, raised: readonly string[]): Reader {
+/** An office, in the post that acts there. @param raised sides that were handed up to it @param counters itself, and those whose successor it is */
+export function asOffice(
+  { post }: Context,
+  whole: Whole,
+  node: Pick<Node, 'id'>,
+  raised: readonly string[],
+  counters: readonly string[] = [node.id],
+): Reader {
   const { defined, offices, rows, organisationId } = whole
   const may = (permission: Parameters<typeof holds>[1]) => holds(post.role, permission, post.node.id === node.id)
   const stands = sidesWhere(whole, (name) => {
     const side = defined.sides[name]
     if (isOffice(side)) return (offices.get(name)?.id === node.id || raised.includes(name)) && may(permissionOf(side))
     // Whoever served somebody at the counter goes on acting for them; a branch acts for members without a phone.
-    if (side === 'applicant') return rows[0]?.nodeId === node.id
+    if (side === 'applicant') return counters.includes(rows[0]?.nodeId ?? '')
     return side !== 'machine' && organisationId === node.id && may('take:case')
   })
   return {

@@ -1,6 +1,6 @@
 /** A case as an office finds it, and a step with everything that is checked before it. */
 import { isDeepStrictEqual } from 'node:util'
-import { findPlaces } from '#agencies'
+import { andSucceeded, findPlaces } from '#agencies'
 import type { takeStep } from '#contract/cases'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, hashOf, idOf, type Node, type Services, sql } from '#platform'
@@ -25,8 +25,8 @@ export async function readAt(
   caseId: string,
   lock = false,
 ): Promise<{ whole: Whole; reader: Reader }> {
-  const turns = await ctx.query(sql<{ county: string; side: string; raised: boolean }>`
-      select t.county, t.side, t.raised and t.done_on is null as raised from cases.turn t
+  const turns = await ctx.query(sql<{ county: string; side: string; raised: boolean; counters: string[] }>`
+      select t.county, t.side, t.raised and t.done_on is null as raised, ${andSucceeded(node.id)} as counters from cases.turn t
       where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`)
   const [turn] = turns
   if (turn === undefined) throw new DomainError('NOT_FOUND')
@@ -34,7 +34,7 @@ export async function readAt(
   if (isAccused(whole, ctx.account.name) || !mayRead(ctx, whole.defined, node)) throw new DomainError('NOT_FOUND')
   if (keptApart(whole).includes(ctx.account.id)) throw new DomainError('NOT_FOUND')
   const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))
-  const reader = asOffice(ctx, whole, node, raised)
+  const reader = asOffice(ctx, whole, node, raised, turn.counters)
   return { whole: asReadBy(whole, reader, ctx.account.name), reader }
 }
 

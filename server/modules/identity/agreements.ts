@@ -1,5 +1,6 @@
 /** 双人办理: the other person is told at once, and whoever asked hears what became of it. */
 import type { z } from 'zod'
+import { agenciesAbove } from '#agencies'
 import { operations } from '#contract'
 import * as contract from '#contract/agreements'
 import { isOffice } from '#contract/roles'
@@ -63,7 +64,7 @@ export const tellAgreements: Projection = {
       const kind = type.endsWith('.asked') ? 'identity.toAgree' : 'identity.agreement'
       const common = { kind, href: '/agreements', body: asked.about, once: `${type}:${subjectId}` }
       if (type.endsWith('.asked')) {
-        const node = { id: asked.nodeId, path: asked.path, name: '' }
+        const node = { id: asked.nodeId, path: asked.path, name: '', above: await agenciesAbove(ctx, asked.path) }
         const others = await whoElse(ctx, node, asked.needs, { accounts: [asked.accountId, ...asked.concerns] }, isOffice)
         if (others.length === 0) await tell(ctx, [asked.accountId], { ...common, ...nobody })
         await tell(ctx, others, {

@@ -9,7 +9,7 @@ export async function fillOnce(ctx: Context): Promise<void> {
     insert into registers.entry (county, id, version, register, organisation_id, path, name, found_by, answers, until_on, by_name)
     select g.county, g.id, 0, ${code}, g.id, g.path, g.name, lower(concat_ws(' ', g.name, a.pinyin, a.initials, g.address, g.phone)),
       jsonb_strip_nulls(jsonb_build_object('name', g.name, 'address', nullif(g.address, ''), 'phone', nullif(g.phone, ''), 'hours', nullif(g.hours, ''))),
-      g.closed_on, '行政区划'
+      g.closed_on - 1, '行政区划'
     from agencies.agency g join areas.area a on a.code = g.area_code
     where not exists (select from registers.entry e where e.county = g.county and e.id = g.id)`)
 }

@@ -3,6 +3,7 @@ import { consequences } from '#cases'
 import type { Module } from '#platform'
 import { forgetOld, forgetUnused, tellHolders } from './jobs.ts'
 import { measures } from './measures.ts'
+import { followClosings } from './row.ts'
 import { routes } from './routes.ts'
 import { seed } from './seed.ts'
 import { ofComplaints, ofReports } from './steps.ts'
@@ -26,6 +27,7 @@ export const reports: Module = {
   name: 'reports',
   tables,
   handlers: routes,
+  projections: [followClosings],
   tasks: toUnseal,
   measures,
   provides() {

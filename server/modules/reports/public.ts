@@ -1,6 +1,6 @@
 /** What everybody may know of reports. Whatever leaves for the public reads `publicColumns` and nothing else. */
 import type { z } from 'zod'
-import { agencyId } from '#agencies'
+import { agencyId, findPlaces, successorOf } from '#agencies'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/reports'
 import { type Context, isId, pageBy, type RawBuilder, sql, wrongCursor } from '#platform'
@@ -57,7 +57,9 @@ export async function listPublic(
           sql`(r.made_at, r.id) < ((select made_at from reports.report where county = ${area.slice(0, 6)} and id = ${cursor}), ${cursor}::uuid)`,
         ]),
   ]
-  return { ...pageBy(await readPublic(ctx, sql.join(which, sql` and `), limit + 1), limit, ({ id }) => id), stationId: agencyId(area) }
+  const [station] = await findPlaces(ctx, [agencyId(area)])
+  const stationId = station === undefined ? agencyId(area) : (await successorOf(ctx, station)).id
+  return { ...pageBy(await readPublic(ctx, sql.join(which, sql` and `), limit + 1), limit, ({ id }) => id), stationId }
 }
 
 export async function surroundings(

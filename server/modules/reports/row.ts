@@ -1,7 +1,7 @@
 /** What lists and numbers keep of a report, read from its case after each step. */
 import { placeName } from '#agencies'
 import type { Whole } from '#cases'
-import { type Context, type RawBuilder, type Sentence, sql } from '#platform'
+import { type Context, type RawBuilder, type Sentence, type Projection, sql } from '#platform'
 import { dueHere, momentHere, type Spot, stateOf, waitsFor } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
@@ -58,6 +58,19 @@ export function liesIn(column: RawBuilder<unknown>, area: string): RawBuilder<un
 export function dueAt({ defined, life }: Pick<Whole, 'defined' | 'life'>): Date | null {
   const day = dueHere(defined, life)?.day
   return momentHere(defined, life) ?? (day === undefined ? null : new Date(`${day}T23:59:59+08:00`))
+}
+
+/** What an agency had to see to when it was closed stands in the lists of its successor. */
+export const followClosings: Projection = {
+  name: 'reports.followClosings',
+  listens: ['agencies.agency.closed'],
+  async apply(ctx, events) {
+    for (const { nodeId, data } of events)
+      for (const column of [sql`unit_id`, sql`holder_id`])
+        await ctx.query(sql`update reports.report set ${column} = ${String(data['into'])} where is_open and ${column} = ${nodeId}`)
+  },
+  // Rows are corrected in place; reading the same events again changes nothing.
+  async reset() {},
 }
 
 /** The columns that follow from the time line. */

@@ -1,5 +1,6 @@
 /** 帮办代办: a station acts for somebody who is not there only within a mandate of theirs, and each time it does, their log says so. */
 import { randomUUID } from 'node:crypto'
+import { andSucceeded } from '#agencies'
 import { type Consequences, moveByItself, readWhole, type Whole } from '#cases'
 import { numberInParts } from '#contract/cases'
 import { type Context, type Services, sql, wrong } from '#platform'
@@ -16,7 +17,7 @@ async function mandateFor(ctx: Context, keys: Pick<Services, 'secrets'>, whole: 
   const hashes = keys.secrets.lookups('identity', isPerson(applicant) ? applicant.identityNumber : '')
   const found = await ctx.query(sql<{ county: string; id: string }>`
     select k.county, k.id from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
-    where c.identity_hash = any(${hashes}::bytea[]) and k.procedure = 'mandate' and k.received_by = ${stationId} and k.state <> 'ASKED'
+    where c.identity_hash = any(${hashes}::bytea[]) and k.procedure = 'mandate' and k.received_by = any(${andSucceeded(stationId)}) and k.state <> 'ASKED'
     order by k.closed_on desc nulls first limit 20`)
   const all: Whole[] = []
   for (const { county, id } of found) all.push(await readWhole(ctx, keys, sql`k.county = ${county} and k.id = ${id}`, true))

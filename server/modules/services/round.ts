@@ -2,6 +2,7 @@
  * 上门清单: the houses at which the agent of a station has something to do. Nothing of it is stored: it is read from visits that were asked for, from mandates
  * that name a house, and from the cases of those who gave them. Nothing says where the agent was, or when.
  */
+import { andSucceeded } from '#agencies'
 import { type Consequences, listedIn } from '#cases'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -34,7 +35,7 @@ const findErrands = (ctx: Context, { id }: Node): Promise<Found[]> =>
         (select e.step = 'takeOriginals' from cases.entry e where e.county = k.county and e.case_id = k.id and e.step in ('takeOriginals', 'returnOriginals')
           order by e.place desc limit 1) as holds_originals
       from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
-      where k.received_by = ${id} and k.closed_on is null and k.procedure = 'mandate'),
+      where k.received_by = any(${andSucceeded(id)}) and k.closed_on is null and k.procedure = 'mandate'),
     theirs as (
       select distinct on (k.id) k.county, k.id, k.state, m.id as mandate_id, m.name, m.identity_hash
       from mandate m join cases.concerned c on c.identity_hash = m.identity_hash and c.field in ('applicant', 'person')
@@ -47,7 +48,7 @@ const findErrands = (ctx: Context, { id }: Node): Promise<Found[]> =>
         where state = 'RETURNING' or holds_originals and not exists (select from theirs t where t.identity_hash = m.identity_hash and t.state <> 'AT_STATION')
       union all select county, id, 'DELIVER', mandate_id, name from theirs where state = 'AT_STATION' and (county, id) in (select * from waiting)
       union all select county, id, 'COLLECT', mandate_id, name from theirs t where state = any(${lackingPapers}::text[])
-        and exists (select from cases.entry e where e.county = t.county and e.case_id = t.id and e.place = 1 and e.node_id = ${id}))
+        and exists (select from cases.entry e where e.county = t.county and e.case_id = t.id and e.place = 1 and e.node_id = any(${andSucceeded(id)})))
     select k.county, k.id, k.procedure, k.version, k.state, e.errand, e.housed_by, e.name,
       (select min(t.due_on) from cases.turn t where t.county = k.county and t.case_id = k.id and t.done_on is null) as due
     from errand e join cases.case k on k.county = e.county and k.id = e.id`)

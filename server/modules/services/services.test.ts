@@ -1,6 +1,7 @@
 /** Given a village station, its township and the county's departments: items of each kind from the form to the result, and what can go wrong on the way. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { closeAgency } from '#contract/agencies'
 import * as cases from '#contract/cases'
 import { putFile } from '#contract/files'
 import { countCases } from '#contract/overview'
@@ -10,6 +11,7 @@ import { getItem, listItemForms, listItems, listRound } from '#contract/services
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { setClock, sql } from '#platform'
 import { addDays, calendarChanges, checkCharacter, dayOf } from '#rules'
+import { agreed } from '../../test/agreed.ts'
 import { type Desk, deskAt, fillOffices, lastPaper } from '../../test/offices.ts'
 import { doAdded, doWhole } from '../../test/passTime.ts'
 
@@ -125,11 +127,11 @@ describe('an item that takes its time', () => {
     for (const id of ids) await centre.take(id, 'accept')
     await decide(early, at.civil, at.civilHead, { amount: 5000 })
     const proof = await station.open('service.residence-proof', { applicant: person('白阿妹'), purpose: '入学' }, other)
-    await place.inside((ctx) =>
-      ctx.query(sql`update agencies.agency set closed_on = platform.today() where id = ${station.organisationId}`),
-    )
+    const closing = { params: { agencyId: station.organisationId }, body: { successorId: centre.organisationId, source: '镇政府决定' } }
+    const second = await deskAt(place, '县长', county, undefined, 'AGENCY_HEAD')
+    await agreed(second.person, () => at.chief.person.call(closeAgency, closing))
     await decide(late, at.civil, at.civilHead, { amount: 5000 })
-    await doWhole(place.house, 'cases.keepTime')
+    await place.catchUp()
     expect((await centre.waiting()).join()).toMatch(/^(?=.*高龄津贴2件：已批准)(?=.*居住.*待当场办理)/)
     for (const id of ids) await centre.take(id, 'handAtStation')
     await centre.take(proof, 'issue')

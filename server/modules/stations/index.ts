@@ -3,6 +3,7 @@ import { consequences } from '#cases'
 import * as contract from '#contract/stations'
 import { handle, type Module } from '#platform'
 import { ofAppointments } from './booking.ts'
+import { callOff, followClosings } from './closed.ts'
 import { ofInspections } from './inspecting.ts'
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from './queue.ts'
 import { getStation } from './station.ts'
@@ -31,6 +32,8 @@ export const stations: Module = {
     handle(contract.callTicket, (ctx, { node, body }) => callTicket(ctx, node, body)),
     handle(contract.putQueue, (ctx, { node, body }) => putQueue(ctx, node, body)),
   ],
+  projections: [followClosings],
+  jobs: (services) => [callOff(services)],
   tasks: shortStock,
   provides() {
     consequences.set('appointment', ofAppointments)

@@ -1,4 +1,4 @@
-/** 本机构: what the head of a government agency keeps right: name, address, telephone and hours, and which department answers for what. */
+/** 本机构: what the head of a government agency keeps right: name, address, telephone and hours, which department answers for what, and which of those below is closed. */
 import { getAgency, matters } from '#contract/agencies'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
@@ -18,7 +18,7 @@ export function AgencyPage() {
   return (
     <Answer asked={asked}>
       {(agency) => {
-        const all: Agency[] = [agency, ...agency.departments]
+        const all: Agency[] = [agency, ...agency.departments, ...agency.stations]
         const open = all.find(({ id }) => id === address.get('agency'))
         return (
           <Beside
@@ -38,7 +38,9 @@ export function AgencyPage() {
               </>
             }
             record={
-              open === undefined ? null : { key: open.id, title: open.name, body: <AgencyRecord agency={open} government={agency} /> }
+              open === undefined
+                ? null
+                : { key: open.id, title: open.name, body: <AgencyRecord agency={open} government={agency} all={all} /> }
             }
             onClose={() => address.set({ agency: undefined })}
           />

@@ -6,6 +6,7 @@ import { useAction, useOperation } from '../../shared/query.ts'
 import { Choice } from '../field/Choice.tsx'
 import { Field, Refusal } from '../field/Field.tsx'
 import { EntryRecord } from '../registers/EntryRecord.tsx'
+import { Closing } from './Closing.tsx'
 
 export type Agency = ReturnsOf<typeof getAgency>['departments'][number]
 
@@ -13,10 +14,12 @@ interface AgencyRecordProps {
   agency: Agency
   /** Of whose place it is; says who answers for what. */
   government: Agency
+  /** The government and those below it. */
+  all: readonly Agency[]
 }
 
 /** What an agency says of itself, and what it answers for. */
-export function AgencyRecord({ agency, government }: AgencyRecordProps) {
+export function AgencyRecord({ agency, government, all }: AgencyRecordProps) {
   const t = useT()
   const charging = useAction(putCharge)
   const registers = useOperation(listRegisters, {})
@@ -25,7 +28,7 @@ export function AgencyRecord({ agency, government }: AgencyRecordProps) {
   return (
     <>
       {register && <EntryRecord organisationId={agency.id} register={register} entryId={agency.id} />}
-      {government.kind !== 'DEPARTMENT' && (
+      {government.kind !== 'DEPARTMENT' && agency.areaCode === government.areaCode && (
         <section className="member-form" aria-label={t('console.agencies.matters')}>
           <h3>{t('console.agencies.matters')}</h3>
           <p>{agency.matters.map((each) => t(matters.words[each])).join('、') || t('console.agencies.noMatter')}</p>
@@ -44,6 +47,7 @@ export function AgencyRecord({ agency, government }: AgencyRecordProps) {
           <Refusal problem={charging.problem} />
         </section>
       )}
+      {agency.id !== government.id && <Closing agency={agency} others={all.filter(({ id }) => id !== agency.id)} />}
     </>
   )
 }

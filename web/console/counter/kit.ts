@@ -47,7 +47,10 @@ export async function fetchKit(agencyId: string): Promise<Kit> {
   const [office, { items: others }] = await Promise.all([call(getAgency, { params: { agencyId } }), call(listProcedures, {})])
   const isNear = office.level === 'TOWNSHIP' || office.level === 'VILLAGE'
   const below = isNear || office.level === 'COUNTY' ? (await call(listChildAreas, { params: { code: office.areaCode } })).items : []
-  const places = [...(isNear ? [{ code: office.areaCode, name: office.areaName }] : []), ...below.map(({ code, name }) => ({ code, name }))]
+  const places = [
+    ...(isNear ? [{ code: office.areaCode, name: office.areaName }] : []),
+    ...[...office.alsoFor, ...below].map(({ code, name }) => ({ code, name })),
+  ]
   const offered: Offered[] = []
   for (let cursor: string | null | undefined; cursor !== null;) {
     const page: ReturnsOf<typeof listItemForms> = await call(listItemForms, { query: { limit: 200, cursor } })

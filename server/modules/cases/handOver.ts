@@ -1,0 +1,32 @@
+/** The cases of an agency that is closed are its successor's: those that wait, with the time they had, and those it had a hand in. */
+import { type Context, type Projection, type RawBuilder, sql } from '#platform'
+
+/** @param which SQL: a condition on the closed agency `g` */
+async function handOver(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
+  const closed = await ctx.query(sql<{ id: string; into: string; path: string }>`
+    select g.id, s.id as "into", s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where ${which}`)
+  for (const { id, into, path } of closed) {
+    const waiting = await ctx.query(sql<{ county: string; caseId: string }>`
+      with moved as (
+        update cases.turn t set node_id = ${into}, path = ${path},
+          first = first and not exists (select from cases.turn b where b.county = t.county and b.case_id = t.case_id and b.node_id = ${into} and b.first)
+        where node_id = ${id} and (county, case_id) in (
+          select county, case_id from cases.turn where node_id = ${id} and first
+          union select county, case_id from cases.turn where node_id = ${id} and done_on is null)
+        returning county, case_id, done_on)
+      select distinct county, case_id from moved where done_on is null`)
+    for (const { county, caseId } of waiting) ctx.emit({ type: 'cases.case.raised', county, nodeId: into, path, subjectId: caseId })
+  }
+}
+
+export const followClosings: Projection = {
+  name: 'cases.followClosings',
+  listens: ['agencies.agency.closed'],
+  apply: (ctx, events) => handOver(ctx, sql`g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[])`),
+  // Turns are corrected in place; reading the same events again changes nothing.
+  async reset() {},
+}
+
+/** What came to an agency in the very moment in which it was closed. */
+export const handOverRest = (ctx: Context): Promise<void> =>
+  handOver(ctx, sql`exists (select from cases.turn t where t.node_id = g.id and t.done_on is null)`)
