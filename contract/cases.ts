@@ -350,63 +350,6 @@ export const eraseCase = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'PURPOSE_NEEDED'],
 })
 
-export const getMyCasePaper = operation({
-  id: 'cases.getMyCasePaper',
-  method: 'GET',
-  path: '/me/cases/:caseId/papers/:entryId',
-  summary: { zh: '我的办件的一份文书（PDF）', en: 'A paper of my case (PDF)' },
-  access: { self: true },
-  params: idParams('caseId', 'entryId'),
-  returns: z.unknown(),
-  fails: ['NOT_FOUND', 'ENDED'],
-})
-
-export const getFollowedPaper = operation({
-  id: 'cases.getFollowedPaper',
-  method: 'GET',
-  path: '/followed/:number/papers/:entryId',
-  summary: { zh: '凭编号和查询码取一份文书（PDF）', en: 'A paper of a case, by number and secret (PDF)' },
-  access: { secret: true },
-  params: numbered.extend({ entryId: Id }),
-  returns: z.unknown(),
-  fails: ['NOT_FOUND', 'ENDED'],
-})
-
-export const getCasePaper = operation({
-  id: 'cases.getCasePaper',
-  method: 'GET',
-  path: '/organisations/:organisationId/cases/:caseId/papers/:entryId',
-  summary: { zh: '办件的一份文书（PDF）', en: 'A paper of a case (PDF)' },
-  access: reading,
-  params: idParams('organisationId', 'caseId', 'entryId'),
-  returns: z.unknown(),
-  fails: ['NOT_FOUND', 'ENDED'],
-})
-
-const aFile = { zh: '办件里的一个文件', en: 'A file in a case' }
-
-export const getMyCaseFile = operation({
-  id: 'cases.getMyCaseFile',
-  method: 'GET',
-  path: '/me/cases/:caseId/files/:fileId',
-  summary: aFile,
-  access: { self: true },
-  params: idParams('caseId', 'fileId'),
-  returns: z.unknown(),
-  fails: ['NOT_FOUND'],
-})
-
-export const getCaseFile = operation({
-  id: 'cases.getCaseFile',
-  method: 'GET',
-  path: '/organisations/:organisationId/cases/:caseId/files/:fileId',
-  summary: aFile,
-  access: reading,
-  params: idParams('organisationId', 'caseId', 'fileId'),
-  returns: z.unknown(),
-  fails: ['NOT_FOUND'],
-})
-
 /** How a phone speaks of a case that has not arrived yet. */
 export const onItsWay = {
   state: { zh: '已存在本机，有网络时自动送出', en: 'Kept on this phone; it is sent when there is a network' },

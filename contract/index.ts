@@ -5,6 +5,7 @@ import * as areas from './areas.ts'
 import * as attendance from './attendance.ts'
 import * as audit from './audit.ts'
 import * as ballots from './ballots.ts'
+import * as casepapers from './casepapers.ts'
 import * as cases from './cases.ts'
 import * as catalogue from './catalogue.ts'
 import * as past from './past.ts'
@@ -66,6 +67,7 @@ export const contracts: object[] = [
   provisions,
   procedures,
   cases,
+  casepapers,
   counter,
   shown,
   services,

@@ -1,5 +1,6 @@
 /** The agencies of the province in a test house, and people who hold posts there. */
 import { randomUUID } from 'node:crypto'
+import { getCasePaper } from '#contract/casepapers'
 import * as contract from '#contract/cases'
 import { listMyTasks } from '#contract/tasks'
 import { agencies, agencyId } from '#agencies'
@@ -73,7 +74,7 @@ export async function deskAt(
 /** The text of the paper that the last step gave, without spaces. */
 export async function lastPaper({ person, organisationId }: Desk, caseId: string): Promise<string> {
   const { entries } = await person.call(contract.getCase, { params: { organisationId, caseId } })
-  const { body } = await person.ask(contract.getCasePaper, { params: { organisationId, caseId, entryId: entries.at(-1)?.id ?? '' } })
+  const { body } = await person.ask(getCasePaper, { params: { organisationId, caseId, entryId: entries.at(-1)?.id ?? '' } })
   return readPdf(body as Buffer).text
 }
 

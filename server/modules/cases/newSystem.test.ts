@@ -7,6 +7,7 @@
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getMyCasePaper } from '#contract/casepapers'
 import * as contract from '#contract/cases'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
@@ -46,7 +47,7 @@ test('a member borrows the room: asked for on the phone, answered by the branch,
   await recorder.call(contract.takeStep, { params: { organisationId, caseId, entryId }, body: { step: 'lend', seen: 1 } })
   const own = await member.call(contract.getMyCase, { params: { caseId } })
   expect(own).toMatchObject({ end: 'done', entries: [{}, { by: { zh: '白云芬' }, paper: { zh: '活动室借用单' } }] })
-  const paper = await member.ask(contract.getMyCasePaper, { params: { caseId, entryId } })
+  const paper = await member.ask(getMyCasePaper, { params: { caseId, entryId } })
   expect(paper.status).toBe(200)
 })
 

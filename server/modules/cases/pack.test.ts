@@ -1,6 +1,7 @@
 /** Given cases that ended long ago: once they are packed, everybody reads what they read before, and nobody more. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getFollowedPaper } from '#contract/casepapers'
 import * as contract from '#contract/cases'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
 import { agencyId } from '#agencies'
@@ -162,7 +163,7 @@ test('ninety days after its end a time line is one row, and every reader is told
   ])
   expect(await everythingRead()).toEqual(before)
   const entryId = (before[secret] as { entries: { id: string }[] }).entries.at(-1)?.id ?? ''
-  expect((await place.stranger.ask(contract.getFollowedPaper, { params: { number, entryId }, secret })).status).toBe(200)
+  expect((await place.stranger.ask(getFollowedPaper, { params: { number, entryId }, secret })).status).toBe(200)
 })
 
 test('an office finds its cases by village, township, county and prefecture', async () => {

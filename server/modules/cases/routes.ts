@@ -1,3 +1,4 @@
+import { getCaseFile, getMyCaseFile } from '#contract/casepapers'
 import * as contract from '#contract/cases'
 import * as counter from '#contract/counter'
 import { getProcedure, listProcedures } from '#contract/procedures'
@@ -119,11 +120,11 @@ export function routes(services: Services): Handled[] {
       const whole = await readOwn(ctx, params.caseId)
       return present(ctx, whole, asOneself(ctx, whole))
     }),
-    handle(contract.getMyCaseFile, async (ctx, { params, answer }) => {
+    handle(getMyCaseFile, async (ctx, { params, answer }) => {
       const whole = await readOwn(ctx, params.caseId)
       await give(ctx, answer, toldTo(whole, asOneself(ctx, whole)), params.fileId)
     }),
-    handle(contract.getCaseFile, async (ctx, { node, params, answer }) => {
+    handle(getCaseFile, async (ctx, { node, params, answer }) => {
       const { whole, reader } = await readAt(ctx, services, node, params.caseId)
       ofOffice(ctx, contract.getCase, whole)
       await give(ctx, answer, toldTo(whole, reader), params.fileId)

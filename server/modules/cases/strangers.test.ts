@@ -4,6 +4,7 @@ import { deflateRawSync } from 'node:zlib'
 import { CompactEncrypt, CompactSign, exportJWK, generateKeyPair, importJWK } from 'jose'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { agencyId } from '#agencies'
+import { getFollowedPaper } from '#contract/casepapers'
 import * as contract from '#contract/cases'
 import { listWhoLooked, requestCode } from '#contract/identity'
 import { getPackageKeys, packageType, putDeviceKey, putPackage } from '#contract/packages'
@@ -124,8 +125,8 @@ test('guesses of a stranger elsewhere do not shut the holder of a receipt out, a
   const { number, entries } = await opens(await resident('盘纸'), { ...subsidy('盘纸'), secret })
   const params = { number, entryId: entries[0]?.id ?? '' }
   const wrong = { params, secret: 'AAAAAAAAAA', from: '10.2.2.2' }
-  for (let n = 0; n < 21; n += 1) await place.stranger.ask(contract.getFollowedPaper, wrong)
-  expect((await place.stranger.ask(contract.getFollowedPaper, { params, secret, from: '10.1.1.1' })).status).toBe(200)
+  for (let n = 0; n < 21; n += 1) await place.stranger.ask(getFollowedPaper, wrong)
+  expect((await place.stranger.ask(getFollowedPaper, { params, secret, from: '10.1.1.1' })).status).toBe(200)
   const guess = { ...wrong, params: { number, entryId: randomUUID() }, body: { step: 'withdraw', answers: {}, seen: 1 } }
   expect((await place.stranger.refusal(contract.takeFollowedStep, guess)).code).toBe('TOO_MANY_ATTEMPTS')
 })

@@ -4,6 +4,7 @@ import { SDJwtVcInstance } from '@sd-jwt/sd-jwt-vc'
 import { compactVerify, createLocalJWKSet, decodeJwt } from 'jose'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getCasePaper, getMyCasePaper } from '#contract/casepapers'
 import * as cases from '#contract/cases'
 import * as contract from '#contract/certificates'
 import { putFile } from '#contract/files'
@@ -49,7 +50,7 @@ const seniorCard = (person = personCalled('李阿香')) =>
 /** Its paper, and the signed text in the address that its code opens. */
 async function printed(caseId: string): Promise<{ text: string; pages: number; token: string }> {
   const { certificate } = await resident.call(contract.getMyCertificate, { params: { caseId } })
-  const file = (await resident.ask(cases.getMyCasePaper, { params: { caseId, entryId: certificate?.entryId ?? '' } })).body as Buffer
+  const file = (await resident.ask(getMyCasePaper, { params: { caseId, entryId: certificate?.entryId ?? '' } })).body as Buffer
   const source = file.toString('latin1')
   const token = /\/URI \(http:[^)]+\/verify\/certificate#([^)]+)\)/.exec(source)?.[1] ?? ''
   expect(/\/Type \/EmbeddedFile.*?\nstream\n(.*?)\nendstream/s.exec(source)?.[1] ?? '', 'attached to the file').toBe(token)
@@ -238,7 +239,7 @@ test('the papers on the way say what held on their day: pages and originals, lim
   const params = { organisationId: clerk.organisationId, caseId }
   const papers = async () => {
     const { entries } = await clerk.person.call(cases.getCase, { params })
-    const fetching = entries.slice(0, 2).map(({ id }) => clerk.person.ask(cases.getCasePaper, { params: { ...params, entryId: id } }))
+    const fetching = entries.slice(0, 2).map(({ id }) => clerk.person.ask(getCasePaper, { params: { ...params, entryId: id } }))
     return (await Promise.all(fetching)).map(({ body }) => readPdf(body as Buffer).text)
   }
   await clerk.take(caseId, 'accept')

@@ -1,6 +1,7 @@
 /** Papers of cases are written from what their reader may see, with the rights of whoever asks. */
 import { readShown } from '#cases'
 import { handOut } from '#certificates'
+import { getCasePaper, getFollowedPaper, getMyCasePaper } from '#contract/casepapers'
 import * as cases from '#contract/cases'
 import { getProcedure, getProcedurePaper } from '#contract/procedures'
 import type { Operation } from '#contract/operation'
@@ -67,8 +68,8 @@ export function caseRoutes(services: Services): Handled[] {
         name: fileName([guide.words.zh, '申请表'], 'pdf'),
       })
     }),
-    handlePaper(cases.getMyCasePaper, (ctx, call) => paperOf(ctx, call, cases.getMyCase, call.params)),
-    handlePaper(cases.getFollowedPaper, (ctx, call) => paperOf(ctx, call, cases.followCase, call.params)),
-    handlePaper(cases.getCasePaper, (ctx, call) => paperOf(ctx, call, cases.getCase, call.params)),
+    handlePaper(getMyCasePaper, (ctx, call) => paperOf(ctx, call, cases.getMyCase, call.params)),
+    handlePaper(getFollowedPaper, (ctx, call) => paperOf(ctx, call, cases.followCase, call.params)),
+    handlePaper(getCasePaper, (ctx, call) => paperOf(ctx, call, cases.getCase, call.params)),
   ]
 }

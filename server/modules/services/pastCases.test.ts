@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cases as ofCases } from '#cases'
+import { getCasePaper } from '#contract/casepapers'
 import * as cases from '#contract/cases'
 import { countCases } from '#contract/overview'
 import { listPastSheets, mostPastRows, putPastCases, undoPastSheet } from '#contract/past'
@@ -131,7 +132,7 @@ test('it is found by former number, name, identity number and place, and says ho
     answers: { sheet: { name: '历年办件.xlsx' } },
   })
   expect(JSON.stringify(whole)).not.toContain(identityOf(0))
-  const receipt = await at.officer.person.refusal(cases.getCasePaper, { params: { ...params, entryId: whole.entries[0]?.id ?? '' } })
+  const receipt = await at.officer.person.refusal(getCasePaper, { params: { ...params, entryId: whole.entries[0]?.id ?? '' } })
   expect(receipt.code).toBe('NOT_FOUND')
 })
 

@@ -3,11 +3,11 @@
  * that name a house, and from the cases of those who gave them. Nothing says where the agent was, or when.
  */
 import { andSucceeded } from '#agencies'
-import { type Consequences, listedIn } from '#cases'
+import { type Consequences, listedIn, listHeld, refuseTooMany } from '#cases'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listRound as operation } from '#contract/services'
-import { type Context, inTurn, type Node, type Sentence, type Services, sql, type TasksOf, wrong } from '#platform'
+import { type Context, type Node, type Sentence, type Services, sql, type TasksOf } from '#platform'
 import type { Answers } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
@@ -85,17 +85,13 @@ export async function listRound(ctx: Context, keys: Keys, station: Node): Promis
     .toSorted((a, b) => byHouse.compare(a.house, b.house) || byHouse.compare(a.errand, b.errand))
 }
 
-const mostAsked = 4
-
-/** One account does not fill the round of a village; a counter writes down as many as come. @throws DomainError INVALID */
+/** One account does not fill the round of a village. @throws DomainError INVALID */
 export async function refuseFlood(ctx: Context, procedure: string): Promise<void> {
-  const { personId } = ctx.account
-  await inTurn(ctx, `${procedure} of ${personId}`)
-  const { asked } = await ctx.get(sql<{ asked: number }>`
-    select count(*)::int as asked from cases.case where applicant_id = ${personId} and procedure = ${procedure} and state = 'ASKED'`)
-  if (asked < mostAsked) return
-  const en = `${mostAsked} of yours wait for the agent already; cancel one first, or ring the station.`
-  throw wrong('INVALID', 'body.procedure', `您已有${mostAsked}件在等代办员，请先取消一件，或给服务站打电话。`, en)
+  const asked = (await listHeld(ctx, procedure)).filter(({ state }) => state === 'ASKED')
+  refuseTooMany(asked, (most) => ({
+    zh: `您已有${most}件在等代办员，请先取消一件，或给服务站打电话。`,
+    en: `${most} of yours wait for the agent already; cancel one first, or ring the station.`,
+  }))
 }
 
 export const ofHomeVisits: Partial<Consequences> = {

@@ -1,30 +1,21 @@
 /** Who can book a half day (procedures/stations/appointment.ts). */
-import type { Consequences } from '#cases'
+import { type Consequences, listHeld, refuseTooMany } from '#cases'
 import { type Context, inTurn, sql, wrong } from '#platform'
 import type { Chosen } from '#procedures'
 import { dayInWords } from '#rules'
 import { getStation } from './station.ts'
 
-const mostAtOnce = 4
-
 /** One account does not take the places of a village: whoever comes along needs none. @throws DomainError INVALID */
 async function refuseHoarding(ctx: Context, stationId: string, day: string): Promise<void> {
-  const { personId } = ctx.account
-  await inTurn(ctx, `appointments of ${personId}`)
-  const open = await ctx.query(sql<{ same: boolean }>`
-    select about_id = ${stationId} and due_on = ${day} and state <> 'PASSED' as same from cases.case
-    where applicant_id = ${personId} and procedure = 'appointment' and closed_on is null`)
-  if (open.some(({ same }) => same)) {
+  const held = await listHeld(ctx, 'appointment')
+  if (held.some(({ aboutId, dueOn, state }) => aboutId === stationId && dueOn === day && state !== 'PASSED')) {
     const en = 'You have booked here for this day. Those who come with you need no booking; to change it, cancel first.'
     throw wrong('INVALID', 'body.answers.day', '这天您已经约过这里了。同去的家人不用另约；要改时间，请先取消。', en)
   }
-  if (open.length >= mostAtOnce)
-    throw wrong(
-      'INVALID',
-      'body.procedure',
-      `同时最多约${mostAtOnce}次，请先取消一次。`,
-      `At most ${mostAtOnce} bookings at a time; cancel one first.`,
-    )
+  refuseTooMany(held, (most) => ({
+    zh: `同时最多约${most}次，请先取消一次。`,
+    en: `At most ${most} bookings at a time; cancel one first.`,
+  }))
 }
 
 /** @param next the first day from it on which the station is open @throws DomainError INVALID */

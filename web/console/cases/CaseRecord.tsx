@@ -2,7 +2,8 @@
 import { Button, Input } from 'antd'
 import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
-import { eraseCase, getCase, getCaseFile, getCasePaper, revealCase, numberInParts } from '#contract/cases'
+import { getCaseFile, getCasePaper } from '#contract/casepapers'
+import { eraseCase, getCase, revealCase, numberInParts } from '#contract/cases'
 import { type Answers, kindOf, peopleIn } from '#procedures'
 import { Attachments } from '../../shared/cases/Attachments.tsx'
 import {

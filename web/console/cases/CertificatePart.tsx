@@ -1,7 +1,7 @@
 /** The certificate of a case at an office: how it stands, and printing it, issuing it again and taking it back. */
 import { Button, Input, type InputRef } from 'antd'
 import { useState } from 'react'
-import { getCasePaper } from '#contract/cases'
+import { getCasePaper } from '#contract/casepapers'
 import { certificateStates, getCertificate, reissueCertificate, takeBackCertificate } from '#contract/certificates'
 import type { CaseShown } from '../../shared/cases/said.ts'
 import { factsOf } from '../../shared/certificates/words.ts'

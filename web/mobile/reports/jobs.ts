@@ -1,6 +1,6 @@
 /** What a worker needs on the spot is fetched while there is a signal: the story of each job, and its photos. */
 import { useEffect } from 'react'
-import { getCaseFile } from '#contract/cases'
+import { getCaseFile } from '#contract/casepapers'
 import { getReport, listReports } from '#contract/dispatch'
 import { call, callForFile } from '../../shared/client.ts'
 import { useOperation } from '../../shared/query.ts'

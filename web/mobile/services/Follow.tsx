@@ -1,7 +1,8 @@
 /** 查办件: by the number and the code on the receipt, without an account. A code in the address stands after `#` and never leaves the phone. */
 import { useState, type FormEvent } from 'react'
 import { useLocation, useSearch } from 'wouter'
-import { followCase, getFollowedPaper, takeFollowedStep } from '#contract/cases'
+import { getFollowedPaper } from '#contract/casepapers'
+import { followCase, takeFollowedStep } from '#contract/cases'
 import { useGuide } from '../../shared/cases/useGuide.ts'
 import { callForFile } from '../../shared/client.ts'
 import { useSay, useT } from '../../shared/i18n.ts'

@@ -1,5 +1,6 @@
 /** One case and how a step is taken in it: as oneself, or in the name of an organisation. */
-import { getCase, getCaseFile, getCasePaper, getMyCase, getMyCaseFile, getMyCasePaper, moveMyCase, takeStep } from '#contract/cases'
+import { getCaseFile, getCasePaper, getMyCaseFile, getMyCasePaper } from '#contract/casepapers'
+import { getCase, getMyCase, moveMyCase, takeStep } from '#contract/cases'
 import type { BodyIn } from '#contract/operation'
 import { callForFile } from '../../shared/client.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
