@@ -410,7 +410,7 @@ test('数字不对: the township doubts a figure of a village, whose recorder pu
   await phone.goto(`${faces.url}/services`)
   await phone.getByRole('link', { name: /记录已改/ }).click()
   await phone.getByRole('heading', { name: '记录已改，数字跟着变' }).waitFor()
-  await phone.getByText('这个月主题党日的记录确认了').first().waitFor()
+  await expect.poll(() => phone.getByText('这个月主题党日的记录确认了').count()).toBeGreaterThan(0)
   await looked(phone, 'figure-on-a-phone')
 })
 
@@ -439,7 +439,7 @@ test(
     await begin('罗小琴', '/governing?kind=shift-swap&new=yes', { 哪个班值不了: shift.name, 是哪天的班: shift.day, 想请谁替: wish })
     await act('赵国华', '换班：待负责人同意', wish, '同意换')
     const taken = await act('李建明', '等人替班', wish, '我来值')
-    await taken.locator('.beside-record').getByText('已换班').first().waitFor()
+    await expect.poll(() => taken.locator('.beside-record').getByText('已换班').count()).toBeGreaterThan(0)
     // The hand-over of the demo has waited since before the class, a day ago.
     await taken.goto(`${faces.url}/console`)
     await taken
@@ -489,7 +489,7 @@ test('人才: applied for on a phone, recommended, checked, chosen, shown to eve
   await passed(12, 'talent', '李阿香')
   await act('和志明', kind, line, '审定入选', { 哪天审定的: '12月30日，云人才〔2026〕8号' })
   const signed = await act('普建民', '待签协议', line, '已签协议')
-  await signed.locator('.beside-record').getByText('已入选，支持中').first().waitFor()
+  await expect.poll(() => signed.locator('.beside-record').getByText('已入选，支持中').count()).toBeGreaterThan(0)
   await passed(370, 'talent', '李阿香')
   await act('普建民', '待单位报年度情况', line, '报年度情况', { 这一年做了什么: '又带出两名康复员，还在村里' })
 })
