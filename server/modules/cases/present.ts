@@ -96,9 +96,12 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
   const state = defined.states[stateOf(life)]
   const today = dayOf(ctx.now)
   const names = new Map([...offices.values()].map((office) => [office.id, office.name]))
-  const turns = await ctx.query(sql<{ side: string; nodeId: string }>`
-    select side, node_id from cases.turn
-    where county = ${county} and case_id = ${id} and done_on is null and node_id is not null order by length(path) desc`)
+  const [turns, alike] = await Promise.all([
+    ctx.query(sql<{ side: string; nodeId: string }>`
+      select side, node_id from cases.turn
+      where county = ${county} and case_id = ${id} and done_on is null and node_id is not null order by length(path) desc`),
+    reader.own ? [] : numbersAlike(ctx, whole),
+  ])
   const others = [...rows, ...turns].flatMap(({ nodeId }) => (nodeId === null || names.has(nodeId) ? [] : [nodeId]))
   for (const place of others.length === 0 ? [] : await findPlaces(ctx, others)) names.set(place.id, place.name)
   const asker = reader.own ? you : defined.sealed === true ? theReporter : theApplicant
@@ -168,7 +171,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
     })),
     personal: whole.key === undefined ? 'erased' : reader.keeps === true && state?.end !== undefined ? 'here' : 'kept',
     certified: rows.some((row) => defined.states[row.state]?.certificate !== undefined),
-    alike: reader.own ? [] : await numbersAlike(ctx, whole),
+    alike,
     ...(kindOf(defined.code) === 'life' && { parts: await partsOf(ctx, whole) }),
     entries: rows.map((row, i) => {
       const step = defined.steps[row.step]

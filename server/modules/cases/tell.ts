@@ -50,7 +50,10 @@ export const tellOffices: Projection = {
     const offices = await ctx.query(sql<{ nodeId: string }>`
       select distinct t.node_id from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
       where k.id = any(${ids}::uuid[]) and t.node_id is not null`)
-    await Promise.all(offices.map(({ nodeId }) => tellOffice(ctx, nodeId)))
+    await tellWaiting(
+      ctx,
+      offices.map(({ nodeId }) => nodeId),
+    )
   },
   // What people were told stays told.
   async reset() {},
@@ -109,27 +112,31 @@ const working = roleNames.filter((role) => holds(role, 'take:case', true))
 const isAtWork = sql`p.role = any(${working}::text[]) and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 const mostCounted = 100
 
-/** Each who holds a post there hears how many cases they may act in; whoever had a hand in one is not waited for. */
-async function tellOffice(ctx: Context, nodeId: string): Promise<void> {
-  const turns = await ctx.query(sql<{ may: Permission; hands: string[]; count: number }>`
-    select may, hands, count(*)::int as count from (select may, hands from cases.turn where node_id = ${nodeId} and done_on is null limit ${mostCounted}) t group by may, hands`)
-  const holders = await ctx.query(sql<{ accountId: string; subjectId: string | null; role: Role }>`
-    select distinct a.id as "accountId", a.subject_id, p.role from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = ${nodeId} and ${isAtWork}`)
-  const waiting = holders.flatMap(({ accountId, subjectId, role }) => {
-    const own = turns.filter(({ may, hands }) => holds(role, may, true) && !hands.includes(accountId) && !hands.includes(subjectId ?? ''))
-    const count = own.reduce((sum, turn) => sum + turn.count, 0)
-    return count === 0 ? [] : [{ accountId, role, count }]
+/** Each who holds a post at these offices hears how many cases they may act in; whoever had a hand in one is not waited for. */
+async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<void> {
+  const keyOf = (nodeId: string, role: Role) => `cases.toHandle:${nodeId}:${role}`
+  const [turns, holders] = await Promise.all([
+    ctx.query(sql<{ nodeId: string; may: Permission; hands: string[]; count: number }>`
+      select o.node_id, t.may, t.hands, count(*)::int as count from unnest(${nodeIds}::uuid[]) as o(node_id)
+      cross join lateral (select may, hands from cases.turn where node_id = o.node_id and done_on is null limit ${mostCounted}) t group by 1, 2, 3`),
+    ctx.query(sql<{ nodeId: string; accountId: string; subjectId: string | null; role: Role }>`
+      select distinct p.node_id, a.id as account_id, a.subject_id, p.role from platform.post p join platform.account a on a.id = p.account_id
+      where p.node_id = any(${nodeIds}::uuid[]) and ${isAtWork}`),
+    takeBack(
+      ctx,
+      nodeIds.flatMap((nodeId) => working.map((role) => keyOf(nodeId, role))),
+    ),
+  ])
+  const at = Map.groupBy(turns, ({ nodeId }) => nodeId)
+  const waiting = holders.flatMap(({ nodeId, accountId, subjectId, role }) => {
+    const count = (at.get(nodeId) ?? [])
+      .filter(({ may, hands }) => holds(role, may, true) && !hands.includes(accountId) && !hands.includes(subjectId ?? ''))
+      .reduce((sum, turn) => sum + turn.count, 0)
+    return count === 0 ? [] : [{ nodeId, accountId, role, count }]
   })
-  const keyOf = (role: Role) => `cases.toHandle:${nodeId}:${role}`
-  await takeBack(
-    ctx,
-    working.map(keyOf),
-    waiting.map(({ accountId }) => accountId),
-  )
   await notify(
     ctx,
-    waiting.map(({ accountId, role, count }) => ({
+    waiting.map(({ nodeId, accountId, role, count }) => ({
       accountId,
       kind: 'cases.toHandle',
       title: {
@@ -139,8 +146,7 @@ async function tellOffice(ctx: Context, nodeId: string): Promise<void> {
       body: { zh: '最先到期的排在最前面。', en: 'The first due stands first.' },
       because: { zh: '您在这个单位办理办件。', en: 'You handle cases at this office.' },
       href: holds(role, 'read:organisation') ? '/organisation/cases' : '/console/cases',
-      once: keyOf(role),
-      insteadOf: keyOf(role),
+      once: keyOf(nodeId, role),
     })),
   )
 }
