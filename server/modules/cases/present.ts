@@ -19,6 +19,7 @@ import {
   timeInWords,
   waitOf,
   waitsFor,
+  timeOf,
 } from '#procedures'
 import { changesBetween, dayOf, maskIdentity, maskPhone } from '#rules'
 import { itsKind } from './measures.ts'
@@ -214,14 +215,15 @@ async function partsOf(ctx: Context, { county, id }: Whole): Promise<NonNullable
   })
 }
 
-/** Other open cases of the same people for the same thing; of an item, also those granted within a year. */
+/** Other open cases of the same people for the same thing; of an item, also those granted within the time that a grant looks back on. */
 async function numbersAlike(ctx: Context, { county, id, procedure, defined: { states } }: Whole): Promise<string[]> {
+  const { n: days } = timeOf('SVC-EARLIER.paid', { on: dayOf(ctx.now), at: county })
   const granted = kindOf(procedure) === 'service' ? Object.keys(states).filter((state) => states[state]?.end === 'done') : []
   const found = await casesOfPerson(
     ctx,
     sql`array(select identity_hash from cases.concerned where county = ${county} and case_id = ${id} and field <> 'proxy')`,
     sql`c.field <> 'proxy' and k.procedure = ${procedure} and k.id <> ${id}
-      and (k.closed_on is null or (k.state = any(${granted}::text[]) and k.closed_on > platform.today() - 365))`,
+      and (k.closed_on is null or (k.state = any(${granted}::text[]) and k.closed_on > platform.today() - ${days}::int))`,
   )
   return found.map(({ number }) => number)
 }
