@@ -110,6 +110,9 @@ const shell: Plugin = {
   },
 }
 
+/** The contract without its larger parts that a phone's first page never calls. */
+const ofFirstVisit = /[\\/]contract[\\/](?!queue|audit|partners|dispatch|agencies|reports|stations|certificates|participations|passes)/
+
 /** Entries whose files have names for ever: a browser asks for its service worker by name. */
 const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }
 
@@ -138,8 +141,8 @@ export default defineConfig({
       output: {
         entryFileNames: ({ name }) => workerNames[name] ?? 'assets/[name]-[hash].js',
         // What a page needs of the contract is little: in a file for each of its parts it would be 17 requests more for a phone.
-        // The queue is the console's alone.
-        codeSplitting: { groups: [{ name: 'contract', test: /[\\/]contract[\\/](?!queue)/ }] },
+        // What 今天 does not need comes with the pages that do.
+        codeSplitting: { groups: [{ name: 'contract', test: ofFirstVisit }] },
       },
       // Importing a rule, the calendar or the pass has no effect of its own, so that a page brings only what it asks.
       treeshake: {

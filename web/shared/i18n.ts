@@ -1,5 +1,4 @@
 /** Words of the interface: Chinese first, English complete. English is fetched only by those who read it. */
-import i18next from 'i18next'
 import { useSyncExternalStore } from 'react'
 import type { Words as Word } from '#contract/vocabulary'
 import { keep, kept } from './device.ts'
@@ -11,35 +10,39 @@ export type Words = Record<string, object>
 const listeners = new Set<() => void>()
 let language: Language = kept('language') === 'en' ? 'en' : 'zh'
 let fetchEnglish: () => Promise<Words> = () => Promise.resolve({})
+/** Each text by its whole key: `screen.title`. */
+const texts = { zh: new Map<string, string>(), en: new Map<string, string>() }
+let hasEnglish = false
+
+function learn(spoken: Language, words: object, prefix = ''): void {
+  for (const [key, value] of Object.entries(words) as [string, string | object][])
+    if (typeof value === 'string') texts[spoken].set(prefix + key, value)
+    else learn(spoken, value, `${prefix}${key}.`)
+}
 
 export const currentLanguage = (): Language => language
 
 /** Starts the words of a face. Call it once, before the first page is drawn. */
 export async function startWords(zh: Words, english: () => Promise<Words>): Promise<void> {
   fetchEnglish = english
-  await i18next.init({
-    lng: language,
-    fallbackLng: 'zh',
-    resources: { zh: { translation: zh } },
-    interpolation: { escapeValue: false },
-    returnNull: false,
-    showSupportNotice: false,
-  } as Parameters<typeof i18next.init>[0])
+  learn('zh', zh)
   await setLanguage(language)
 }
 
 /** Words that come with their pages. */
 export function addWords(zh: Words, en: Words): void {
-  for (const [spoken, words] of Object.entries({ zh, en })) i18next.addResourceBundle(spoken, 'translation', words)
+  learn('zh', zh)
+  learn('en', en)
 }
 
 /** Changes the language at once; remembered on this device. */
 export async function setLanguage(to: Language): Promise<void> {
-  if (to === 'en' && i18next.getResource('en', 'translation', 'shared') === undefined)
-    i18next.addResourceBundle('en', 'translation', await fetchEnglish())
+  if (to === 'en' && !hasEnglish) {
+    learn('en', await fetchEnglish())
+    hasEnglish = true
+  }
   language = to
   keep('language', to)
-  await i18next.changeLanguage(to)
   document.documentElement.lang = to === 'zh' ? 'zh-CN' : 'en'
   for (const listener of listeners) listener()
 }
@@ -52,9 +55,16 @@ function subscribe(listener: () => void): () => void {
 /** The language of the page; the page is drawn again when it changes. */
 export const useLanguage = (): Language => useSyncExternalStore(subscribe, currentLanguage)
 
+/** The text of a key with its `{{places}}` filled in. `count` chooses `key_one` or `key_other` where they exist; Chinese has no singular. */
+function textOf(key: string, values: Record<string, unknown>): string {
+  const number = language === 'en' && values['count'] === 1 ? 'one' : 'other'
+  const text = texts[language].get(`${key}_${number}`) ?? texts[language].get(key) ?? texts.zh.get(key) ?? key
+  return text.replaceAll(/\{\{(\w+)\}\}/g, (place, name: string) => (name in values ? [values[name]].join('') : place))
+}
+
 /** A word outside a component: of the pages by its key, or of a vocabulary by its value. */
 export const word = (which: string | Word, values: Record<string, unknown> = {}): string =>
-  typeof which === 'string' ? i18next.t(which, values) : which[language]
+  typeof which === 'string' ? textOf(which, values) : which[language]
 
 /** The words: `t('screen.title')`, `t('screen.fresh', { seconds })`, `t(leaveReasons.words[reason])`. */
 export function useT(): typeof word {
