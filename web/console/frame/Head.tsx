@@ -1,9 +1,9 @@
-import { BellOutlined, DownOutlined, LogoutOutlined, MoonOutlined, SearchOutlined, SunOutlined } from '@ant-design/icons'
+import { BellOutlined, DownOutlined, LogoutOutlined, FontSizeOutlined, MoonOutlined, SearchOutlined, SunOutlined } from '@ant-design/icons'
 import { Link, useLocation } from 'wouter'
 import { listNotifications } from '#contract/notifications'
 import { getOrganisation } from '#contract/organisations'
 import { setLanguage, useLanguage, useSay, useT } from '../../shared/i18n.ts'
-import { chooseTheme, useTheme } from '../../shared/looks.ts'
+import { chooseElder, chooseTheme, useElder, useTheme } from '../../shared/looks.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { forgetDrafts } from '../field/draft.ts'
@@ -19,6 +19,7 @@ export function Head({ onFind, scope }: HeadProps) {
   const t = useT()
   const language = useLanguage()
   const theme = useTheme()
+  const elder = useElder()
   const { me, signOut } = useSession()
   const handles = useMay()('handle:case')
   const unread = useOperation(listNotifications, { query: { limit: 1 } }).data?.unread ?? 0
@@ -52,6 +53,15 @@ export function Head({ onFind, scope }: HeadProps) {
         onClick={() => chooseTheme(theme === 'dark' ? 'light' : 'dark')}
       >
         {theme === 'dark' ? <SunOutlined aria-hidden /> : <MoonOutlined aria-hidden />}
+      </button>
+      <button
+        type="button"
+        className="icon"
+        aria-label={t('shared.signIn.largeText')}
+        aria-pressed={elder}
+        onClick={() => chooseElder(!elder)}
+      >
+        <FontSizeOutlined aria-hidden />
       </button>
       <button
         type="button"

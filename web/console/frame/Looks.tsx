@@ -4,16 +4,16 @@ import enUS from 'antd/locale/en_US'
 import zhCN from 'antd/locale/zh_CN'
 import { type ReactNode, useMemo } from 'react'
 import { useLanguage } from '../../shared/i18n.ts'
-import { type Theme, useTheme } from '../../shared/looks.ts'
-import { dark, light } from '../../shared/tokens.ts'
+import { type Theme, useElder, useTheme } from '../../shared/looks.ts'
+import { dark, darkElder, light, lightElder } from '../../shared/tokens.ts'
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''
 
 /** Edges of fields stand out 3 : 1 against what is around them. The style sheet has the same as `--edge`. */
 const edges: Record<Theme, string> = { light: '#8a9591', dark: '#66766f' }
 
-function themeOf(name: Theme): ThemeConfig {
-  const colours = name === 'dark' ? dark : light
+function themeOf(name: Theme, elder: boolean): ThemeConfig {
+  const colours = name === 'dark' ? { ...dark, ...(elder && darkElder) } : { ...light, ...(elder && lightElder) }
   return {
     algorithm: name === 'dark' ? antd.darkAlgorithm : antd.defaultAlgorithm,
     token: {
@@ -47,8 +47,8 @@ function themeOf(name: Theme): ThemeConfig {
       borderRadius: 6,
       borderRadiusLG: 8,
       fontFamily: 'inherit',
-      fontSize: 14,
-      controlHeight: 32,
+      fontSize: elder ? 19 : 14,
+      controlHeight: elder ? 43 : 32,
       motionDurationFast: '0.08s',
       motionDurationMid: '0.12s',
       motionDurationSlow: '0.16s',
@@ -60,7 +60,8 @@ function themeOf(name: Theme): ThemeConfig {
 export function Looks({ children }: { children: ReactNode }) {
   const name = useTheme()
   const language = useLanguage()
-  const theme = useMemo(() => themeOf(name), [name])
+  const elder = useElder()
+  const theme = useMemo(() => themeOf(name, elder), [name, elder])
   return (
     <ConfigProvider
       csp={{ nonce }}
