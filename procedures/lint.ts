@@ -45,7 +45,8 @@ export function lint(procedure: Procedure): Finding[] {
     if (!reached.has(name)) say('error', 'unreachable', name, `nothing leads to “${state.words.en}”`)
     if (!saved.has(name)) say('error', 'dead-end', name, `no end can be reached from “${state.words.en}”`)
     if (state.end !== undefined) {
-      if (exits.length > 0) say('error', 'end-goes-on', name, 'an end has steps')
+      if (exits.some(({ to, anytime }) => to !== 'same' || anytime !== true))
+        say('error', 'end-goes-on', name, 'an end has steps that lead on, or are waited for')
       continue
     }
     if (

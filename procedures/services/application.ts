@@ -1,6 +1,7 @@
 /** How anything of the catalogue is applied for and received, one item or several together: the form, and what may happen before it is accepted. */
 import type { Sentence } from '#rules'
 import { type Field, type Form, say, type State, type Step } from '../procedure.ts'
+import { questions as usual } from './catalogue/questions.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
 
 /** 《社会救助暂行办法》第十一条. Titles of laws are not translated. */
@@ -33,6 +34,40 @@ const who: Form = {
     when: 'answers.by == "FAMILY"',
     why: say('有事要联系时找他。', 'The office turns to them with its questions.'),
   },
+}
+
+/**
+ * Where a death is certified, a child that had no identity number yet is named with its birthday instead. Whatever else follows a death needs the number.
+ * @param items what the form applies for: several in one thing in life
+ */
+export function orInfant(questions: Form, items: readonly Item[]): Form {
+  const { deceased } = questions
+  const certifies = items.find(({ result }) => result?.key === 'death-certificate')
+  if (deceased === undefined || certifies === undefined) return questions
+  const instead: Form = {
+    infant: {
+      words: say('去世的是还没上户口的孩子吗？', 'Is it a child who was not in the household register yet?'),
+      short: say('没上户口的孩子', 'Child without a number'),
+      type: 'yes/no',
+      optional: true,
+      why: say('是的话不用填身份证号。不选就是有身份证号。', 'Then no identity number is asked for. No, unless you say otherwise.'),
+      ...(deceased.when !== undefined && {
+        when: `"${certifies.code}" in answers.parts`,
+        must: {
+          hold: '!answers.infant || size(answers.parts) == 1',
+          says: say(
+            '没上户口的孩子只办死亡证明，请返回“要办哪几项”，只选这一项',
+            'Such a child needs the certificate alone: go back to the items and choose only that',
+          ),
+        },
+      }),
+    },
+    // Unlike `!`, this holds where nothing was answered.
+    deceased: { ...deceased, when: `(${deceased.when ?? 'true'}) && (answers.infant ? false : true)` },
+    childName: { ...usual.childName, when: 'answers.infant' },
+    childBorn: { ...usual.childBorn, when: 'answers.infant' },
+  }
+  return Object.fromEntries(Object.entries(questions).flatMap((asked) => (asked[0] === 'deceased' ? Object.entries(instead) : [asked])))
 }
 
 interface Asked {

@@ -20,3 +20,4 @@ export {
   rowsOfPart,
   whatMayStand,
 } from './itemSheet.ts'
+export { mendingSteps } from './mending.ts'

@@ -4,7 +4,7 @@
  */
 import type { Sentence } from '#rules'
 import { type Form, type Procedure, say } from '../procedure.ts'
-import { applicationForm, reception } from './application.ts'
+import { applicationForm, orInfant, reception } from './application.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
 
 export interface Part {
@@ -104,7 +104,7 @@ export function procedureOfLife({ code, version, name, about, parts }: Life): Pr
         options: Object.fromEntries(items.map((item) => [item.code, item.name])),
         why: say('可以都选；已经办过的不用选。', 'All may be chosen; leave out what you have.'),
       },
-      ...questionsOf(items),
+      ...orInfant(questionsOf(items), items),
     },
     situations: Object.fromEntries(items.flatMap(({ situations = {} }) => Object.entries(situations))),
     papers: papersOf(items).filter(({ heldBy, issuedBy }) => (heldBy ?? issuedBy) === undefined),

@@ -1,7 +1,8 @@
 /** The procedure of a service item: the same life for all, with the item's own form, offices and limits. Source: 行政许可法 32–45, domain.md §4.3. */
 import { type Form, type Procedure, say, type State, type Step } from '../procedure.ts'
-import { applicationForm, cited, promiseToBring, reception } from './application.ts'
+import { applicationForm, cited, orInfant, promiseToBring, reception } from './application.ts'
 import { type Item, procedureCodeOf, specialLinks } from './item.ts'
+import { mendingOf, mendingStep } from './mending.ts'
 
 /** What an item adds to a procedure where it has the thing in question. */
 interface Addition {
@@ -49,7 +50,12 @@ function formOf(item: Item): Form {
   const papers = item.papers.filter(({ heldBy }) => heldBy === undefined)
   const later = promised === undefined ? [] : papers.filter((paper) => paper.later)
   return {
-    ...applicationForm({ questions, situations, papers, deliveries: promised === undefined ? [] : item.deliveries }),
+    ...applicationForm({
+      questions: orInfant(questions, [item]),
+      situations,
+      papers,
+      deliveries: promised === undefined ? [] : item.deliveries,
+    }),
     ...(later.length > 0 && promiseToBring(later)),
     ...(byPromise && {
       promise: {
@@ -397,6 +403,8 @@ export function procedureOf(item: Item): Procedure {
   const among = (names: readonly string[]) => names.filter((name) => name in handled.states)
   const certified = item.result === undefined ? [] : among(['GRANTED', 'AT_STATION', 'CHECKING', 'DOUBTED'])
   const { forms, states, steps } = together([handled, ...(certified.length > 0 ? [takenBack(certified)] : [])])
+  const offices = isInstant ? ['window'] : ['window', 'department']
+  const issued = item.result === undefined ? [] : among(['ISSUED', 'GRANTED', 'AT_STATION', 'DELIVERED', 'KEPT', 'CHECKING', 'CONFIRMED'])
   const since = isInstant ? 'RECEIVED' : among(['ACCEPTED', 'DEFICIENT'])
   // The law that sets an item up seldom states its limits.
   const guide = say('本事项的办事指南', 'the guide of this item')
@@ -415,11 +423,16 @@ export function procedureOf(item: Item): Procedure {
       ...(!isInstant && { department: { matter, level }, head: { matter, level, head: true } }),
       ...('AT_STATION' in states && { station: { matter: 'ANY', level: 'VILLAGE', ifAny: true } }),
     },
-    forms: { apply, ...forms },
+    forms: { apply, ...forms, mending: mendingOf(apply) },
     inner: ['examination', 'again', 'despite'],
     opens: { by: 'citizen', form: 'apply', state: 'RECEIVED' },
     states,
-    steps: { ...steps, ...reception.steps(among(undecided), isInstant ? ['window'] : ['window', 'department']) },
+    steps: {
+      ...steps,
+      ...reception.steps(among(undecided), offices),
+      mend: mendingStep(among(undecided), offices),
+      ...(issued.length > 0 && { mendIssued: mendingStep(issued, [isInstant ? 'window' : 'head']) }),
+    },
     whole: [
       {
         words: say('承诺办结', 'Promised by'),

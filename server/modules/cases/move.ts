@@ -84,7 +84,7 @@ export async function move(
     rows,
     life: { ...life, answers },
     offices: taken !== null && whoseIn(defined).length > 0 ? await officesOf(ctx, defined, whole, answers) : whole.offices,
-    closedOn: defined.states[stateOf(life)]?.end === undefined ? null : (rows.at(-1)?.on ?? today),
+    closedOn: defined.states[stateOf(life)]?.end === undefined ? null : (whole.closedOn ?? rows.at(-1)?.on ?? today),
   }
   if (whole.closedOn !== null) await unpack(ctx, whole)
   // An id that was used before is told as that: what fails behind it would be told instead.

@@ -21,7 +21,7 @@ import {
   waitsFor,
   timeOf,
 } from '#procedures'
-import { changesBetween, dayOf, maskIdentity, maskPhone } from '#rules'
+import { changesBetween, dayInWords, dayOf, maskIdentity, maskPhone } from '#rules'
 import { itsKind } from './measures.ts'
 import { casesOfPerson } from './others.ts'
 import { memberOn, type Reader } from './sides.ts'
@@ -56,7 +56,9 @@ const reported: Sentence = { zh: '反映', en: 'Reported' }
 const machine: Sentence = { zh: '系统自动办理', en: 'done by the system' }
 const provisional: Sentence = { zh: '（当年节假日公布后再核定）', en: ' (to be confirmed when the holidays of that year are published)' }
 
-/** 自2026-03-10起15个工作日，到2026-03-31。 */
+const dated = (day: string | null): Sentence => (day === null ? { zh: '', en: '' } : dayInWords(day, ''))
+
+/** 自2026年3月10日起15个工作日，到2026年3月31日。 */
 function clockInWords({ since, time, within, due, stops, stopped }: Clock, county: string): Sentence {
   const span = timeInWords(time)
   const source = sourceOf(within)
@@ -68,17 +70,20 @@ function clockInWords({ since, time, within, due, stops, stopped }: Clock, count
     }
   const unsure = due.provisional ? provisional : { zh: '', en: '' }
   const skipped = stops.filter(({ from, until }) => from !== until)
-  const spans = (to: string) => skipped.map(({ from, until }) => `${from}${to}${until}`)
+  const spans = (to: string, language: keyof Sentence) =>
+    skipped.map(({ from, until }) => `${dated(from)[language]}${to}${dated(until)[language]}`)
   const without =
-    skipped.length === 0 ? { zh: '', en: '' } : { zh: `，${spans('至').join('、')}不计`, en: `, without ${spans(' to ').join(', ')}` }
+    skipped.length === 0
+      ? { zh: '', en: '' }
+      : { zh: `，${spans('至', 'zh').join('、')}不计`, en: `, without ${spans(' to ', 'en').join(', ')}` }
   const late = changesBetween(since, due.day, county)
   const changed = {
-    zh: late.map(({ day, works, source: by }) => `，${day}按${by}改为${works ? '上班' : '放假'}`).join(''),
-    en: late.map(({ day, works, source: by }) => `, ${day} made a day of ${works ? 'work' : 'rest'} by ${by}`).join(''),
+    zh: late.map(({ day, works, source: by }) => `，${dated(day).zh}按${by}改为${works ? '上班' : '放假'}`).join(''),
+    en: late.map(({ day, works, source: by }) => `, ${dated(day).en} made a day of ${works ? 'work' : 'rest'} by ${by}`).join(''),
   }
   return {
-    zh: `自${since}起${span.zh}${without.zh}${changed.zh}，到${due.day}${unsure.zh}。依据：${source.zh}`,
-    en: `${span.en} from ${since}${without.en}${changed.en}: by ${due.day}${unsure.en}. Source: ${source.en}`,
+    zh: `自${dated(since).zh}起${span.zh}${without.zh}${changed.zh}，到${dated(due.day).zh}${unsure.zh}。依据：${source.zh}`,
+    en: `${span.en} from ${dated(since).en}${without.en}${changed.en}: by ${dated(due.day).en}${unsure.en}. Source: ${source.en}`,
   }
 }
 
@@ -193,7 +198,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
     }),
     steps: Object.entries(defined.steps).flatMap(([name, step]) => {
       const sides = list(step.by).filter((one) => reader.sides.includes(one) && defined.sides[one] !== 'machine')
-      if (!sides.some((side) => can(name, side))) return []
+      if (whole.key === undefined || !sides.some((side) => can(name, side))) return []
       const { words, form = null, anytime = false, owed, again = form === defined.opens.form } = step
       const isSettled = owed !== undefined && !sides.some((side) => waits.has(side))
       return [{ step: name, words, form, quiet: anytime || isSettled, again }]

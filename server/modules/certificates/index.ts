@@ -4,6 +4,8 @@ import { followCases } from './change.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
+export { findCertificate } from './certificate.ts'
+export { reissue } from './change.ts'
 export { type HandedOut, handOut } from './signing.ts'
 
 export const certificates: Module = { name: 'certificates', tables, handlers: routes, projections: [followCases] }

@@ -4,7 +4,7 @@ import { numberInParts } from '#contract/cases'
 import { type Answers, isPerson, peopleIn } from '#procedures'
 import { findItem, findProcedure } from '#procedures/definitions'
 import { maskIdentity } from '#rules'
-import { asSentence, type Case, finished, type Guide, inYuan, latest, remedy, ruled, saidIn } from './caseWords.ts'
+import { asSentence, type Case, finished, formOf, type Guide, inYuan, latest, remedy, ruled, saidIn } from './caseWords.ts'
 import { fonts } from './fonts.ts'
 import { body, centred, note, Sheet, small } from './sheet.ts'
 import { dayInWords, dayOfMoment } from './words.ts'
@@ -21,10 +21,11 @@ export function isCertificate({ procedure, version, entries }: Case, entryId: st
 }
 
 /** It is shown to strangers for years: without accounts and telephones, and without what somebody only told in their own words. */
-function certified({ procedure, version }: Case, known: Answers): [name: string, text: string][] {
+function certified({ procedure, version }: Case, guide: Guide, known: Answers): [name: string, text: string][] {
   const { questions = {} } = findItem(procedure, version) ?? {}
-  const facts = Object.entries(questions).filter(
-    ([key, { type, telephone }]) => type !== 'account' && telephone !== true && key !== 'story',
+  const keys = [...Object.keys(questions), 'childName', 'childBorn']
+  const facts = Object.entries(formOf(guide, guide.opens)).filter(
+    ([key, { type, telephone }]) => keys.includes(key) && type !== 'account' && telephone !== true && key !== 'story',
   )
   const masked = Object.entries(known).map(([key, answer]): [string, unknown] => [
     key,
@@ -48,7 +49,8 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
     validUntil,
     present,
   } = certificate
-  const entry = whole.entries.find(({ id }) => id === entryId)
+  // A slip of the pen may have been mended since.
+  const entry = whole.entries.findLast(({ id, step }) => id === entryId || step === 'mendIssued')
   const known = entry === undefined ? {} : latest(guide, whole, entry)
   const [[, person] = []] = peopleIn(known)
   // Some results are decisions, which nobody holds.
@@ -59,7 +61,7 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
     [isDecision || holder !== person?.name ? '申请人' : '持证人', person?.name ?? ''],
     ['身份证号', person === undefined ? '' : maskIdentity(person.identityNumber)],
     ['事项', whole.words.zh === title ? '' : whole.words.zh],
-    ...certified(whole, known),
+    ...certified(whole, guide, known),
     ['有效期', validUntil === null ? '' : `${dayInWords(validFrom)}至${dayInWords(validUntil)}`],
     ['补发', present.edition === 1 ? '' : again],
   ].filter(([, text]) => text !== '')

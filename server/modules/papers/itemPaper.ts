@@ -7,7 +7,7 @@ import { numberInParts } from '#contract/cases'
 import type { ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/services'
 import { type Answers, type Clock, clocksOf, dueHere, timeInWords } from '#procedures'
-import { cited } from '#procedures/services'
+import { cited, mendingSteps } from '#procedures/services'
 import { asSentence, type Case, finished, formOf, type Guide, inYuan, latest, remedy, rowsOf, ruled, saidIn } from './caseWords.ts'
 import { fonts } from './fonts.ts'
 import { body, centred, note, Sheet, small } from './sheet.ts'
@@ -105,6 +105,15 @@ const wordings: Record<string, (then: Then) => Wording> = {
     ],
     facts: terms(then),
   }),
+  mend: ({ asked, step, known, told }) => ({
+    says: [`${asked}，${told('slip')}有笔误，现予更正。`],
+    facts: [
+      ['原来写的', String(known['miswritten'])],
+      ['更正为', String(known['mended'])],
+      ['更正的依据', told('reason')],
+    ],
+    below: [`${step === 'mend' ? '' : '原来的证照作废，请下载或领取新的。'}更正得不对的，请告诉办理机关。`],
+  }),
   LINK: ({ asked, told }) => ({
     says: [`${asked}，依法需要${told('link')}，预计到${told('until')}结束。`, '所需时间不计入办理期限，结束后继续计算。'],
   }),
@@ -135,7 +144,8 @@ export async function writeItemPaper(shown: Case, whole: Whole, entryId: string,
   const life = { ...whole.life, entries: whole.life.entries.slice(0, n + 1), answers: known }
   const application = formOf(guide, guide.opens)
   const decider = whole.offices.get('head')?.name ?? shown.office
-  const wording = (wordings[row.step] ?? wordings[alike[row.state] ?? row.state] ?? granted)({
+  const isMend = mendingSteps.includes(row.step)
+  const wording = (wordings[isMend ? 'mend' : row.step] ?? wordings[alike[row.state] ?? row.state] ?? granted)({
     item,
     asked: `您于${dayInWords(shown.openedOn)}提出的“${shown.words.zh}”申请`,
     step: entry.step,
@@ -167,7 +177,7 @@ export async function writeItemPaper(shown: Case, whole: Whole, entryId: string,
   sheet.paragraph(`依据：${basisOf(item)}`, note, 0)
   // A receipt is of whoever took the papers, a grant of whoever decides, and what the machine did of the window.
   const taker = row.nodeId === null ? shown.office : entry.by.zh.replace(/代办$/, '')
-  sheet.closing(row.state in wordings || row.state in alike ? taker : decider, `（盖章）${dayInWords(entry.on)}`)
+  sheet.closing(isMend || row.state in wordings || row.state in alike ? taker : decider, `（盖章）${dayInWords(entry.on)}`)
   return { title, content: await finished(sheet) }
 }
 

@@ -4,9 +4,11 @@ import type { Consequences, EntryRow, Whole } from '#cases'
 import { wrong } from '#platform'
 import { ageOn, type Answers, dueAfter, given, isPerson, peopleIn, timeOf } from '#procedures'
 import { findItem, findLife, versionsOf } from '#procedures/definitions'
-import { dayOf } from '#rules'
+import { mendingSteps } from '#procedures/services'
+import { addYears, dayOf } from '#rules'
 import { refuseByEarlier, refuseErasing, seenAgainst } from './earlier.ts'
 import { actByMandate } from './mandates.ts'
+import { issueMended, mendedIn } from './mend.ts'
 import { refuseFlood } from './round.ts'
 
 /** Source: 民法典 17. */
@@ -16,18 +18,30 @@ const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.an
 
 const longestName = 60
 
-/** What no certificate may say. @throws DomainError INVALID at the question */
-function refuseImpossible(answers: Answers, on: string): void {
-  const { applicant, deceased, diedOn, childBorn, childName } = answers
+/** What no certificate may say. @param asked the question that is answered now, where it is one alone @throws DomainError INVALID at the question */
+function refuseImpossible(answers: Answers, on: string, asked?: string): void {
+  const { applicant, deceased, infant, diedOn, childBorn, childName } = answers
   const [unborn] = peopleIn(answers).find(([, { identityNumber }]) => ageOn(identityNumber, on) < 0) ?? []
   if (unborn !== undefined)
-    throw amiss(unborn, '身份证号里的出生日期还没到，请核对。', 'The birthday in this number is still to come; check it.')
+    throw amiss(asked ?? unborn, '身份证号里的出生日期还没到，请核对。', 'The birthday in this number is still to come; check it.')
   if (isPerson(deceased) && typeof diedOn === 'string' && ageOn(deceased.identityNumber, diedOn) < 0)
-    throw amiss('diedOn', '早于逝者身份证号里的出生日期，请核对。', 'This is before the birthday in their identity number; check both.')
+    throw amiss(
+      asked ?? 'diedOn',
+      '早于逝者身份证号里的出生日期，请核对。',
+      'This is before the birthday in their identity number; check both.',
+    )
   if (isPerson(applicant) && typeof childBorn === 'string' && ageOn(applicant.identityNumber, childBorn) < 0)
-    throw amiss('childBorn', '早于申请人的出生日期，请核对年份。', 'This is before the applicant was born; check the year.')
+    throw amiss(asked ?? 'childBorn', '早于申请人的出生日期，请核对年份。', 'This is before the applicant was born; check the year.')
   if (typeof childName === 'string' && childName.length > longestName)
-    throw amiss('childName', `姓名最多${longestName}个字。`, `A name has at most ${longestName} characters.`)
+    throw amiss(asked ?? 'childName', `姓名最多${longestName}个字。`, `A name has at most ${longestName} characters.`)
+  if (infant !== true || typeof childBorn !== 'string' || typeof diedOn !== 'string') return
+  if (diedOn < childBorn) throw amiss(asked ?? 'diedOn', '早于孩子的出生日期，请核对。', 'This is before the child was born; check both.')
+  if (addYears(childBorn, ofAge) <= diedOn)
+    throw amiss(
+      asked ?? 'childBorn',
+      '年满18岁的逝者要填身份证号；没有号码的，请先到派出所核实身份。',
+      'Somebody of 18 or more is named by their identity number; without one, ask the police station first.',
+    )
 }
 
 /** @throws DomainError INVALID at the question */
@@ -108,9 +122,14 @@ export const ofApplications: Partial<Consequences> = {
   brings(ctx, whole, step, said) {
     const { areaCode, life } = whole
     if (step === 'distinguish') return seenAgainst(ctx, whole)
+    const on = dayOf(ctx.now)
+    if (mendingSteps.includes(step)) {
+      const mended = mendedIn(whole, said, on)
+      refuseImpossible({ ...life.answers, ...mended }, on, 'mended')
+      return Promise.resolve(mended)
+    }
     if (step !== 'correct') return Promise.resolve({})
     const [before, now] = [life.answers['applicant'], said['applicant']]
-    const on = dayOf(ctx.now)
     refuseUnfit(said, areaCode, on)
     // Its receipt, its mandate and whoever saw the card were for this person.
     if (isPerson(before) && isPerson(now) && before.identityNumber !== now.identityNumber)
@@ -126,6 +145,7 @@ export const ofApplications: Partial<Consequences> = {
     refuseUnchanged(step[2], step[3])
     await refuseByEarlier(...step)
     await actByMandate(...step)
+    await issueMended(...step)
   },
 }
 

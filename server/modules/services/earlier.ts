@@ -27,7 +27,7 @@ async function numbersOf(ctx: Context, whole: Whole, field: string, which: RawBu
 }
 
 /** Numbers of the cases that speak against a grant: the same was granted for the same child, deceased or applicant, or the applicant's death was certified. */
-async function against(ctx: Context, whole: Whole): Promise<{ twins: string[]; deaths: string[] }> {
+export async function against(ctx: Context, whole: Whole): Promise<{ twins: string[]; deaths: string[] }> {
   const [field = ''] = subjectOf(whole.life.answers) ?? []
   // Two heads who grant at the same moment: the second sees the first.
   await inTurn(ctx, `grant ${whole.procedure} ${(await ctx.find(hashIn(whole, field)))?.hash.toString('hex')}`)

@@ -6,6 +6,7 @@ import { type Answers, given, kindOf, stateOf } from '#procedures'
 import { findItem, findLife, findProcedure } from '#procedures/definitions'
 import { type Item, type Part, procedureCodeOf } from '#procedures/services'
 import { dayOf } from '#rules'
+import { mendsIn } from './mend.ts'
 
 type Keys = Pick<Services, 'secrets'>
 
@@ -48,8 +49,8 @@ export const advanceLives = (keys: Keys): Job => ({
 
 async function advance(ctx: Context, keys: Keys, whole: Whole): Promise<void> {
   const parts = partsIn(whole)
-  const begun = await ctx.query(sql<{ procedure: string; version: number; state: string }>`
-    select procedure, version, state from cases.case where county = ${whole.county} and about_id = ${whole.id}`)
+  const begun = await ctx.query(sql<{ id: string; procedure: string; version: number; state: string }>`
+    select id, procedure, version, state from cases.case where county = ${whole.county} and about_id = ${whole.id}`)
   const stands = (code: string) => {
     const found = begun.find(({ procedure }) => procedure === procedureCodeOf(code))
     return found && findProcedure(found.procedure, found.version)?.states[found.state]
@@ -61,18 +62,19 @@ async function advance(ctx: Context, keys: Keys, whole: Whole): Promise<void> {
     const needed = after.filter((code) => parts.some((part) => part.item.code === code))
     const lacking = needed.filter((code) => stands(code)?.certificate === undefined && stands(code)?.end !== 'done')
     if (state?.end !== undefined || (state === undefined && lacking.some((code) => over.has(code)))) over.add(item.code)
-    else if (state === undefined && lacking.length === 0) await begin(ctx, keys, whole, item)
+    else if (state === undefined && lacking.length === 0) await begin(ctx, keys, whole, item, begun)
   }
   if (over.size < parts.length) return
   const left = parts.filter(({ item }) => stands(item.code) === undefined).map(({ item }) => item.name.zh)
   await moveByItself(ctx, keys, whole, 'finish', randomUUID(), left.length === 0 ? {} : { notBegun: left.join('、') })
 }
 
-/** Its department is told only what it asks itself, and need not accept it again. */
-async function begin(ctx: Context, keys: Keys, whole: Whole, item: Item): Promise<void> {
+/** Its department is told only what it asks itself, and need not accept it again. @param begun the items before it: what was mended there holds here */
+async function begin(ctx: Context, keys: Keys, whole: Whole, item: Item, begun: readonly { id: string }[]): Promise<void> {
   const defined = findProcedure(procedureCodeOf(item.code), item.version)
   if (defined === undefined) throw new Error(`no item ${item.code} ${item.version}`)
   const { situations = [], delivery, ...said } = whole.life.answers as Answers & { situations?: string[] }
+  for (const { id } of begun) Object.assign(said, mendsIn(await readWhole(ctx, keys, sql`k.county = ${whole.county} and k.id = ${id}`)))
   const own = {
     ...said,
     situations: situations.filter((key) => Object.hasOwn(item.situations ?? {}, key)),

@@ -3,6 +3,8 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { closeAgency } from '#contract/agencies'
 import * as cases from '#contract/cases'
+import { getCasePaper } from '#contract/casepapers'
+import { getCertificate } from '#contract/certificates'
 import { putFile } from '#contract/files'
 import { countCases } from '#contract/overview'
 import { listNotifications } from '#contract/notifications'
@@ -14,6 +16,7 @@ import { addDays, calendarChanges, checkCharacter, dayOf } from '#rules'
 import { agreed } from '../../test/agreed.ts'
 import { type Desk, deskAt, fillOffices, lastPaper } from '../../test/offices.ts'
 import { doAdded, doWhole } from '../../test/passTime.ts'
+import { readPdf } from '../../test/pdf.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 const nowhere = 'http://127.0.0.1:9'
@@ -427,6 +430,75 @@ describe('what an attack found', () => {
   })
 })
 
+describe('a slip of the pen', () => {
+  const slip = (where: string, mended: string) => ({ slip: where, mended, reason: '与身份证核对' })
+
+  test('is mended by the office before the applicant’s eyes, and never into another person', async () => {
+    const applicant = person('李阿想')
+    const { id } = await apply(allowance, forAllowance({ applicant }))
+    await at.window.take(id, 'accept')
+    expect(await at.civil.refused(id, 'mend', slip('applicant', '王老五'))).toContain('mended')
+    expect(await at.civil.refused(id, 'mend', slip('account', '6230000000001235'))).toContain('slip')
+    await at.civil.take(id, 'mend', slip('applicant', '李阿湘'))
+    // Nor by one character after another.
+    expect(await at.civil.refused(id, 'mend', slip('applicant', '王阿湘'))).toContain('mended')
+    expect((await own(id)).entries.at(-1)?.answers).toMatchObject({ miswritten: '李阿想', applicant: { ...applicant, name: '李阿湘' } })
+    expect(JSON.stringify(await read(at.civil, id))).not.toContain(applicant.identityNumber)
+    expect(await lastPaper(at.civil, id)).toMatch(/更正告知书.*李阿想.*李阿湘.*与身份证核对/s)
+    await place.catchUp()
+    expect((await resident.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh).join()).toContain('更正笔误')
+    const found = await at.civil.person.call(cases.listCases, {
+      params: { organisationId: at.civil.organisationId },
+      query: { q: '李阿湘' },
+    })
+    expect(found.items.map((row) => row.id)).toEqual([id])
+  })
+
+  test('in what has been issued is the head’s to mend: it is issued again, and the case stays closed on its day', async () => {
+    const answers = { applicant: person('普大'), deceased: person('普老跌'), diedOn: today(), delivery: 'ELECTRONIC' }
+    const id = await at.station.open('service.death-certificate', answers, village)
+    await at.window.take(id, 'accept')
+    await decide(id, at.window, at.chief)
+    const closed = () => place.inside((ctx) => ctx.query(sql`select closed_on from cases.case where id = ${id}`))
+    const [before, day] = [await closed(), today()]
+    const params = { organisationId: at.chief.organisationId, caseId: id }
+    expect(await at.window.refused(id, 'mendIssued', slip('deceased', '普老爹'))).toContain('别的部门')
+    setClock(`${addDays(day, 1)}T00:30:00+08:00`)
+    await at.chief.take(id, 'mendIssued', slip('deceased', '普老爹')).finally(() => setClock(`${day}T10:00:00+08:00`))
+    const { certificate } = await at.chief.person.call(getCertificate, { params })
+    expect(certificate).toMatchObject({ edition: 2, changes: [{ state: 'REPLACED' }] })
+    const { body } = await at.chief.person.ask(getCasePaper, { params: { ...params, entryId: certificate?.entryId ?? '' } })
+    expect(readPdf(body as Buffer).text).toContain('逝者普老爹')
+    expect(await closed()).toEqual(before)
+  })
+
+  test('does not make the certificate of one twin that of the other', async () => {
+    const birth = { applicant: person('刀玉', '19900102'), childBorn: today(), childSex: 'MALE', delivery: 'ELECTRONIC' }
+    const ids = []
+    for (const childName of ['刀大宝', '刀小宝'])
+      ids.push(await at.station.open('service.birth-certificate', { ...birth, childName }, village))
+    for (const id of ids) await at.window.take(id, 'accept')
+    for (const id of ids) await decide(id, at.health, at.healthHead)
+    expect(await at.healthHead.refused(ids[0] ?? '', 'mendIssued', slip('childName', '刀小宝'))).toContain('mended')
+  })
+})
+
+test('a child who died before it had a number is certified by its name and birthday, and nobody else is', async () => {
+  const infant = { infant: true, childName: '白小苗', childBorn: addDays(today(), -9), diedOn: today(), delivery: 'ELECTRONIC' }
+  const answers = { applicant: person('白阿爸', '19700102'), ...infant }
+  const refused = async (code: string, more: object) => (await refusedAt(at.station, opening(code, { ...answers, ...more })))?.path
+  expect(await refused('service.death-certificate', { childBorn: '1995-01-01' })).toBe('body.answers.childBorn')
+  expect(await refused('service.death-certificate', { diedOn: addDays(today(), -10) })).toBe('body.answers.diedOn')
+  expect(await refused('life.death', { parts: ['death-certificate', 'funeral-grant'], account })).toBe('body.answers.infant')
+  const life = await at.station.open('life.death', { ...answers, parts: ['death-certificate'] }, village)
+  await at.window.take(life, 'accept')
+  await place.catchUp()
+  await doAdded(place.house, 'services.advanceLives')
+  const id = (await read(at.window, life)).parts?.[0]?.id ?? ''
+  await decide(id, at.window, at.chief)
+  expect(await lastPaper(at.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*去世日期/s)
+})
+
 describe('one thing in life', () => {
   const parts = ['birth-certificate', 'birth-registration', 'child-insurance']
   const birth = () => ({
@@ -476,6 +548,16 @@ describe('one thing in life', () => {
     expect((await place.stranger.refusal(cases.followCase, { params, secret: 'K7P29QXM4V' })).code).toBe('NOT_FOUND')
   })
 
+  test('what was mended in one item is right in those that begin after it', async () => {
+    const { id } = await apply('life.birth', { ...birth(), childName: '李小和' })
+    await at.window.take(id, 'accept')
+    const first = (await begun(id)).idOf('出生医学证明')
+    await at.health.take(first, 'mend', { slip: 'childName', mended: '李小荷', reason: '同音字' })
+    await decide(first, at.health, at.healthHead)
+    const next = (await begun(id)).parts?.find((part) => part.id !== first)
+    expect((await own(next?.id ?? '')).entries[0]?.answers).toMatchObject({ childName: '李小荷' })
+  })
+
   test('whoever stood aside in it does so in its parts', async () => {
     const { id } = await apply('life.birth', { ...birth(), parts: ['birth-registration'] })
     await at.chief.take(id, 'recuse')
@@ -505,7 +587,7 @@ describe('as time passes', () => {
     await goTo('2026-03-05')
     await at.civil.take(id, 'linked', { found: '本人健在' })
     const { clocks, waitsFor } = await own(id)
-    expect(clocks[0]?.sentence.zh).toContain('自2026-03-02起10个工作日，2026-03-03至2026-03-05不计，到2026-03-18')
+    expect(clocks[0]?.sentence.zh).toContain('自2026年3月2日起10个工作日，2026年3月3日至2026年3月5日不计，到2026年3月18日')
     expect(waitsFor).toMatchObject([{ due: '2026-03-18' }])
     overdue = id
   })
@@ -633,7 +715,7 @@ describe('as time passes', () => {
       lists: ['2026-04-22 false', '2026-04-22 false'],
       late: before.late - 1,
     })
-    expect((await read(at.civil, id)).clocks[0]?.sentence.zh).toContain('2026-04-15按红政办发〔2026〕9号改为放假，到2026-04-22')
+    expect((await read(at.civil, id)).clocks[0]?.sentence.zh).toContain('2026年4月15日按红政办发〔2026〕9号改为放假，到2026年4月22日')
     await change('2026-04-18', true)
     expect(await stands()).toEqual(before)
     calendarChanges.splice(-2)

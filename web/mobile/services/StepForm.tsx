@@ -1,7 +1,7 @@
 /** The form of a step in a case of one's own: answered upon what was said before, with what the office asked for above it. */
 import { useState } from 'react'
 import type { Answers } from '#procedures'
-import { answersInWords, type CaseShown, formOf, type Guide, latestTo, saidBefore } from '../../shared/cases/said.ts'
+import { answersInWords, type CaseShown, formOf, type Guide, saidBefore } from '../../shared/cases/said.ts'
 import type { Problem } from '../../shared/client.ts'
 import { newId } from '../../shared/device.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
@@ -61,7 +61,7 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
       {/* Whoever judges or answers reads what it is about. */}
       {opening !== undefined && opening.form !== form && (
         <section className="card">
-          <Facts rows={answersInWords(formOf(guide, opening.form), latestTo(whole.entries, opening.form), say)} />
+          <Facts rows={answersInWords(formOf(guide, opening.form), saidBefore(guide, whole.entries, opening.form), say)} />
         </section>
       )}
     </Questions>
