@@ -116,6 +116,8 @@ const Row = z.object({
   /** That day was agreed: nobody has to do anything before. */
   agreed: z.boolean(),
   late: z.boolean(),
+  /** Absent while it is open. */
+  ended: z.literal(true).optional(),
   /** Answers to the questions that lists show. */
   said: Answers,
   /** What the reader may say there, for themselves or for a member of their branch. */

@@ -66,6 +66,10 @@ test('from a phone without a signal to the payment, through six people', { timeo
   await phone.evaluate(() => void window.dispatchEvent(new Event('online')))
   await phone.getByText('现在由金水河镇便民服务中心办理').waitFor()
   await looked(phone, 'services-case')
+  await phone.goto(`${faces.url}/services/disability-subsidy/apply`)
+  await expect.soft(phone.getByText(/金水河村/).waitFor({ timeout: 9000 }), 'not asked again').resolves.toBeUndefined()
+  await looked(phone, 'services-again')
+  await phone.getByRole('link', { name: /已经申请过.*李老根/ }).click({ timeout: 9000 })
 
   await fromToday('罗小琴', async (page) => {
     await looked(page, 'cases-record')
@@ -95,6 +99,9 @@ test('from a phone without a signal to the payment, through six people', { timeo
   await fromToday('白文清', async (page) => {
     await page.getByRole('button', { name: '核对证件号、电话和账号（留痕）' }).click()
     await page.getByText(/6230 0000 0000 1234/).waitFor()
+    await page.getByRole('button', { name: '大字' }).click()
+    expect(await page.getByText(/6230 0000 0000 1234/).evaluate((text) => getComputedStyle(text).fontSize)).toBe('18.9px')
+    await looked(page, 'cases-elder')
     await page.getByRole('button', { name: '发放' }).click()
     await page.getByText(/已办：发放/).waitFor()
   })

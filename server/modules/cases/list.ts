@@ -64,7 +64,19 @@ async function presented(ctx: Context, services: Keys, rows: readonly Listed[], 
     const bulk = step === undefined || together === undefined ? null : { step, words: together.words }
     const agreed = isAgreed(defined, row.state)
     const late = row.late === true || (dueAt ? new Date(dueAt) < ctx.now : row.due !== null && row.due < today)
-    return { ...row, ...(dueAt && { time: timeOfDay(dueAt) }), words, stateWords, agreed, late, steps: own, bulk, said }
+    const ended = defined.states[row.state]?.end !== undefined
+    return {
+      ...row,
+      ...(ended && { ended }),
+      ...(dueAt && { time: timeOfDay(dueAt) }),
+      words,
+      stateWords,
+      agreed,
+      late,
+      steps: own,
+      bulk,
+      said,
+    }
   })
 }
 

@@ -1,5 +1,5 @@
 /** Cases that stand in a state that shows them, and what may be chosen in an answer: entries of registers, and such cases. */
-import { agenciesAbove, findPlaces, placeName, searchAgencies } from '#agencies'
+import { agenciesAbove, agencyId, findPlaces, placeName, searchAgencies } from '#agencies'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import type * as contract from '#contract/shown'
@@ -200,6 +200,15 @@ function answeredTo(keys: readonly string[], answers: Answers): Choice[] {
 const askedFrom = async (ctx: Context, organisationId: string | null) =>
   organisationId === null ? ctx.caller.post?.node : (await findPlaces(ctx, [organisationId]))[0]
 
+/** The station of the place for which the caller last applied, unless they work at an agency. A booking only knows its county. */
+async function homeOf(ctx: Context) {
+  if (ctx.caller.post !== null && isAgency(ctx.caller.post.node)) return undefined
+  const last = await ctx.find(sql<{ areaCode: string }>`
+    select area_code from cases.case where applicant_id = ${ctx.account.personId} and organisation_id is null
+    order by area_code like '%000000', opened_on desc, id limit 1`)
+  return last && (await findPlaces(ctx, [agencyId(last.areaCode)]))[0]
+}
+
 /** @throws DomainError NOT_FOUND where nothing is chosen */
 export async function listChoices(
   ctx: Context,
@@ -211,14 +220,18 @@ export async function listChoices(
   if (among === undefined) throw new DomainError('NOT_FOUND')
   const counties = county === undefined ? undefined : countiesAbove(county)
   if ('register' in among) {
-    const { id, path: near } = ctx.caller.post?.node ?? {}
+    const { id, path } = ctx.caller.post?.node ?? {}
+    const home = among.register === 'stations' ? await homeOf(ctx) : undefined
+    const around = home === undefined ? counties : countiesAbove(home.county)
+    // Of somebody who could be anywhere, no station is nearer than another: they type.
+    if (among.register === 'stations' && (around ?? q) === undefined) return { items: [] }
     const naming = namingIn(ctx, among)
     if (naming !== undefined && id === undefined) return { items: [] }
     return {
       items: await listOffered(ctx, among.register, {
-        counties: among.anywhere === true && q !== undefined ? undefined : counties,
+        counties: q !== undefined && (among.anywhere ?? home) !== undefined ? undefined : around,
         q,
-        near,
+        near: home?.path ?? path,
         of: naming === undefined ? undefined : id,
         naming,
       }),

@@ -68,7 +68,9 @@ export interface Offered {
   organisationName: string
 }
 
-const offered = sql`e.id as "entryId", e.name, e.organisation_id, ${placeName(sql`e.organisation_id`)} as "organisationName"`
+/** An entry that is an agency itself is told by what it belongs to. */
+const whose = sql`coalesce((select a.parent_id from agencies.agency a where a.id = e.id), e.organisation_id)`
+const offered = sql`e.id as "entryId", e.name, e.organisation_id, ${placeName(whose)} as "organisationName"`
 /** SQL: the entry `e` holds today. */
 export const current = sql`e.latest and not e.gone and (e.until_on is null or e.until_on >= platform.today())`
 export const inUse = (register: string) => sql`e.register = ${register} and ${current}`
@@ -83,7 +85,7 @@ interface Naming {
 const names = (naming: Naming | undefined) =>
   naming === undefined ? sql`true` : sql`position(${naming.name} in coalesce(e.answers ->> ${naming.key}, '')) > 0`
 
-/** @param near a path: what lies on the same branch of the tree stands first @param of an organisation whose entries alone are wanted */
+/** @param near a path: what lies on the same branch of the tree stands first, but neighbouring stations before offices far above @param of an organisation whose entries alone are wanted */
 export const listOffered = (
   ctx: Context,
   register: string,
@@ -101,7 +103,8 @@ export const listOffered = (
           and ${counties === undefined ? sql`true` : sql`e.county = any(${counties}::text[])`}
           and ${names(naming)} and ${of === undefined ? sql`true` : sql`e.organisation_id = ${of}`}
           and ${q === undefined ? sql`true` : sql`(position(${q.toLowerCase()} in e.found_by) > 0 or position(${q} in ${placeName(sql`e.organisation_id`)}) > 0)`}
-        order by starts_with(${near ?? ''}, e.path) desc, length(e.path) desc, e.path, e.name limit ${mostOffered}`)
+        order by starts_with(e.path, ${(register === 'stations' ? near?.replace(/[^/]+\/$/, '') : undefined) ?? ''}) desc, starts_with(${near ?? ''}, e.path) desc,
+          length(e.path) desc, e.path, e.name limit ${mostOffered}`)
     : Promise.resolve([])
 
 export const findOffered = async (

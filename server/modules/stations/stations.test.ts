@@ -7,6 +7,7 @@ import { getCase, getMyCase, listCases, listOpenable, moveMyCase, openCase, open
 import type { BodyIn } from '#contract/operation'
 import { inOrder, type QueueDay, type Waiting } from '#contract/queue'
 import { putEntry } from '#contract/registers'
+import { listChoices } from '#contract/shown'
 import * as contract from '#contract/stations'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { setClock, sql } from '#platform'
@@ -60,6 +61,16 @@ test('everybody reads the way, the access and the posts of a station, and no nam
 const booking = (more: object) => ({
   params: { caseId: randomUUID() },
   body: { procedure: 'appointment', version: 1, answers: { station, who: '李阿香', first: false, day: today, half: 'MORNING', ...more } },
+})
+
+test('stations are offered from where somebody last applied, each with what it belongs to', async () => {
+  const asker = await place.signIn('MEMBER', '丙村党支部', { name: '白阿妹' })
+  const applicant = { name: '白阿妹', identityNumber: '530000190001010010', phone: '' }
+  const body = { procedure: 'service.residence-proof', version: 1, areaCode: village, answers: { applicant, purpose: '入学' } }
+  await asker.call(openMyCase, { params: { caseId: randomUUID() }, body })
+  const { items } = await asker.call(listChoices, { params: { code: 'appointment', field: 'station' }, query: {} })
+  expect(items.slice(0, 2).map(({ entryId }) => entryId)).toEqual([stationId, centre.organisationId])
+  expect(items[0]?.organisationName).toBe(items[1]?.name)
 })
 
 test('a morning that is over is not booked', async () => {

@@ -9,6 +9,7 @@ import { Attachments } from '../../shared/cases/Attachments.tsx'
 import {
   answersInWords,
   type CaseShown,
+  complainedOf,
   formOf,
   type Guide,
   latestTo,
@@ -85,6 +86,8 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
     ])
   }
   const report = whole.procedure === 'whistle' && whole.end === null && opening?.answers['report']
+  // It may be read while the complaint is open.
+  const about = whole.end === null ? complainedOf(whole) : undefined
   if (isNext)
     return (
       <Beginning
@@ -139,6 +142,11 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
           />
           {typeof report === 'string' && (
             <Link href={`/reports?view=all&q=${encodeURIComponent(report)}`}>{t('console.cases.whistled')}</Link>
+          )}
+          {about !== undefined && (
+            <Button type="link" onClick={() => address.set({ case: about.entryId })}>
+              {t('console.cases.complainedOf')}
+            </Button>
           )}
           {whole.procedure === 'complaint' && <Unsealing organisationId={organisationId} caseId={whole.id} />}
           {isForSomebody && <Reveal organisationId={organisationId} whole={whole} guide={guide} />}

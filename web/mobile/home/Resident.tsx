@@ -1,8 +1,10 @@
 /** The first page of whoever is in no branch and no office: what they have asked for, and what people ask for most. */
 import { listMyCases } from '#contract/cases'
 import { listProcedures } from '#contract/procedures'
-import { useSay, useT } from '../../shared/i18n.ts'
+import { showDay } from '../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
+import { dayIn } from '../parts/days.ts'
 import { Rows } from '../parts/Rows.tsx'
 
 const mostShown = 4
@@ -10,6 +12,7 @@ const mostShown = 4
 export function Resident() {
   const t = useT()
   const say = useSay()
+  const language = useLanguage()
   const open = useOperation(listMyCases, {}).data?.items.slice(0, mostShown) ?? []
   const procedures =
     useOperation(listProcedures, {})
@@ -19,10 +22,10 @@ export function Resident() {
     <>
       <Rows
         label={t('mobile.services.mine')}
-        rows={open.map(({ id, words, name, stateWords }) => ({
+        rows={open.map(({ id, words, name, stateWords, said }) => ({
           href: `/cases/${id}`,
           name: say(words),
-          note: [name, say(stateWords)].filter(Boolean).join(' · '),
+          note: [name, ...[dayIn(said) ?? []].flat().map((day) => showDay(day, language)), say(stateWords)].filter(Boolean).join(' · '),
         }))}
       />
       <section aria-labelledby="offered">

@@ -44,3 +44,7 @@ export const showMonth = (month: string, language: Language): string =>
 
 /** Hour of the day in Asia/Shanghai, 0–23. */
 export const hourNow = (): number => new Date(Date.now() + 8 * 3_600_000).getUTCHours()
+
+/** The day among the answers that a list shows: that of a booking. */
+export const dayIn = (said: Readonly<Record<string, unknown>>): string | undefined =>
+  Object.values(said).find((answer): answer is string => typeof answer === 'string' && /^\d{4}-\d\d-\d\d$/.test(answer))

@@ -16,8 +16,10 @@ import { useSession } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'
 import type { Place } from '../floating/AreaSearch.tsx'
 import { Page } from '../parts/Page.tsx'
+import { Rows } from '../parts/Rows.tsx'
 import { answeredIn } from './answered.ts'
 import { Questions } from './Questions.tsx'
+import { type Applied, useApplied } from './useApplied.ts'
 
 interface Draft {
   caseId: string
@@ -39,12 +41,14 @@ interface From {
 
 export function Apply({ code, from }: { code: string; from?: From }) {
   const t = useT()
-  const about = new URLSearchParams(useSearch()).get('about')
+  const search = new URLSearchParams(useSearch())
+  const about = search.get('about')
+  const applied = useApplied(code, !search.has('of'))
   const asked = useOperation(getProcedure, { params: { code }, query: {} })
   // What it is about was read a moment ago: nobody looks for it again.
   const shown = useOperation(getShown, { params: { caseId: about ?? '' } }, { enabled: about !== null })
-  if (asked.data !== undefined && (about === null || shown.data !== undefined || shown.error))
-    return <Applying guide={asked.data} about={shown.data} from={from} />
+  if (asked.data !== undefined && applied !== undefined && (about === null || shown.data !== undefined || shown.error))
+    return <Applying guide={asked.data} about={shown.data} from={from} applied={applied} />
   return (
     <Page title={t('mobile.services.title')} back={`/services/${code}`}>
       {asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}
@@ -52,7 +56,14 @@ export function Apply({ code, from }: { code: string; from?: From }) {
   )
 }
 
-function Applying({ guide, about, from }: { guide: Guide; about: ReturnsOf<typeof getShown> | undefined; from: From | undefined }) {
+interface ApplyingProps {
+  guide: Guide
+  about: ReturnsOf<typeof getShown> | undefined
+  from: From | undefined
+  applied: Applied
+}
+
+function Applying({ guide, about, from, applied }: ApplyingProps) {
   const t = useT()
   const say = useSay()
   const { me, post } = useSession()
@@ -76,7 +87,10 @@ function Applying({ guide, about, from }: { guide: Guide; about: ReturnsOf<typeo
       cameBack?.procedure === guide.code
         ? { place: cameBack.areaCode === undefined ? undefined : { code: cameBack.areaCode, name: '' }, answers: cameBack.answers }
         : undefined
-    const fresh = { place: undefined, answers: {}, ...again, caseId: newId() }
+    const { area: home, self } = isApplied && hasPlace ? applied : { area: undefined, self: undefined }
+    const [who] = Object.entries(guide.forms[guide.opens] ?? {}).find(([, { type }]) => type === 'person') ?? []
+    const usual = { place: home === undefined ? undefined : { code: home, name: '' }, answers: who && self ? { [who]: self } : {} }
+    const fresh = { ...usual, ...again, caseId: newId() }
     const begun = draftOf(me.accountId, name) as Draft | null
     if (begun !== null && new URLSearchParams(search).has('q')) return begun
     // What was answered in the guide a moment ago is newer than what was begun before.
@@ -132,6 +146,13 @@ function Applying({ guide, about, from }: { guide: Guide; about: ReturnsOf<typeo
       }}
     >
       {(from ?? about) !== undefined && <p className="lead">{(from ?? about)?.name}</p>}
+      <Rows
+        rows={applied.running.map(({ id, name: whose, stateWords }) => ({
+          href: `/cases/${id}`,
+          name: t('mobile.services.running'),
+          note: [whose, say(stateWords)].filter(Boolean).join(' · '),
+        }))}
+      />
       {!isApplied && guide.byMinutes && <p className="note">{say(guide.about)}</p>}
     </Questions>
   )

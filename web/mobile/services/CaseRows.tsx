@@ -4,6 +4,7 @@ import type { listMyCases } from '#contract/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { showDay, showUntil } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { dayIn } from '../parts/days.ts'
 import { Icon } from '../parts/Icon.tsx'
 
 export type CaseRow = ReturnsOf<typeof listMyCases>['items'][number]
@@ -38,7 +39,7 @@ export function CaseRows({ rows, of }: CaseRowsProps) {
                   name,
                   say(stateWords),
                   due === null || agreed
-                    ? showDay(due ?? openedOn, language)
+                    ? showDay(due ?? dayIn(said) ?? openedOn, language)
                     : t('mobile.services.by', { day: showUntil(due, time, language) }),
                 ]
                   .filter((part) => part !== '')

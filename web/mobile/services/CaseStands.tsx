@@ -1,13 +1,14 @@
 /** Where a case stands, in plain words: the same for its owner and for whoever follows it by number. */
-import { numberInParts } from '#contract/cases'
+import { listMyCases, numberInParts } from '#contract/cases'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { Link, useSearch } from 'wouter'
 import { Attachments } from '../../shared/cases/Attachments.tsx'
-import { agreedInWords, answersInWords, type CaseShown, formOf, type Guide, whenTaken } from '../../shared/cases/said.ts'
+import { agreedInWords, answersInWords, type CaseShown, complainedOf, formOf, type Guide, whenTaken } from '../../shared/cases/said.ts'
 import type { Problem } from '../../shared/client.ts'
 import { showDay, showUntil } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useElder } from '../../shared/looks.ts'
+import { useOperation } from '../../shared/query.ts'
 import { useFile } from '../../shared/takeAway.ts'
 import { Facts } from '../parts/Facts.tsx'
 import { ReadAloud } from '../parts/ReadAloud.tsx'
@@ -61,6 +62,10 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
   const isApplied = organisationId === null && guide?.own !== null
   const isOwn = !new URLSearchParams(useSearch()).has('of')
   const mayComplain = isOwn && isApplied && number !== '' && guide?.of === 'place' && !guide.voluntary && guide.code !== 'service-complaint'
+  // The bureau reads the case that is complained of while the complaint is open; the secret of a complaint does not open it.
+  const about = secret === undefined ? complainedOf(whole) : undefined
+  const own = useOperation(listMyCases, {}, { enabled: isOwn && about !== undefined }).data?.items
+  const readsAbout = isOwn ? own?.some(({ id }) => id === about?.entryId) === true : end === null
   // Where minutes count, what it is about is read at a glance.
   const facts = guide !== undefined && (agreed || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, say) : []
   return (
@@ -111,6 +116,9 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
       </section>
       <Suspense>{whole.certified === true && <CertificateCard whole={whole} secret={secret} paper={paper} />}</Suspense>
       <Rows rows={(whole.parts ?? []).map((part) => ({ href: partAt(part), name: say(part.words), note: say(part.stateWords) }))} />
+      {about !== undefined && readsAbout && (
+        <Rows rows={[{ href: partAt({ id: about.entryId, number: '' }), name: t('mobile.services.complainedOf'), note: about.name }]} />
+      )}
       {organisationId === null && !agreed && <LastWord whole={whole} guide={guide} />}
       {end === 'refused' && isApplied && <p className="note">{t('mobile.services.remedy')}</p>}
       {afterwards}

@@ -5,6 +5,7 @@ import { listChoices } from '#contract/shown'
 import type { Chosen } from '#procedures'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
+import { useSession } from '../../shared/session.tsx'
 import { Finder } from '../parts/Finder.tsx'
 
 interface EntryChoiceProps {
@@ -22,6 +23,7 @@ const mostFinds = 12
 export function EntryChoice({ code, field, label, wrong, value, onChange }: EntryChoiceProps) {
   const t = useT()
   const say = useSay()
+  const { post } = useSession()
   const caseId = useRoute('/cases/:caseId')[1]?.caseId
   const [typed, setTyped] = useState('')
   const q = typed.trim()
@@ -30,6 +32,8 @@ export function EntryChoice({ code, field, label, wrong, value, onChange }: Entr
     { params: { code, field }, query: { ...(q && { q }), ...(caseId && { caseId }) } },
     { keep: true },
   )
+  // Whoever is in no post may be anywhere: nothing is missing before they have typed.
+  const items = post === null && q === '' && asked.data?.items.length === 0 ? undefined : asked.data?.items
   return (
     <Finder
       label={label}
@@ -39,10 +43,10 @@ export function EntryChoice({ code, field, label, wrong, value, onChange }: Entr
       onOther={() => onChange(undefined)}
       typed={typed}
       onType={setTyped}
-      finds={asked.data?.items.slice(0, mostFinds).map(({ organisationName, reason, ...chosen }) => ({
+      finds={items?.slice(0, mostFinds).map(({ organisationName, reason, ...chosen }) => ({
         key: chosen.entryId,
         name: chosen.name,
-        note: [organisationName, reason && say(reason)].filter(Boolean).join(' · '),
+        note: [organisationName !== chosen.name && organisationName, reason && say(reason)].filter(Boolean).join(' · '),
         onChoose: () => onChange(chosen),
       }))}
     />

@@ -32,7 +32,7 @@ export function Guide({ code }: { code: string }) {
         </Link>
       }
     >
-      <p className="lead">{say(data.about)}</p>
+      <p>{say(data.about)}</p>
       {data.promised !== null && <p>{t('mobile.services.promised', { time: say(data.promised) })}</p>}
       <section className="card" aria-labelledby="asked">
         <h2 id="asked">{t('mobile.services.asked')}</h2>

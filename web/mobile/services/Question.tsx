@@ -171,16 +171,22 @@ interface PersonQuestionProps {
   reason: ReactNode
 }
 
+const nobody = { name: '', identityNumber: '', phone: '' }
+
 function PersonQuestion({ label, value, onChange, note, reason }: PersonQuestionProps) {
   const t = useT()
   const { me } = useSession()
-  const person = value ?? { name: '', identityNumber: '', phone: '' }
+  const person = value ?? nobody
   const change = (part: Partial<Person>) => onChange({ ...person, ...part })
   const isAtPhone = person.name.trim() !== '' && checkIdentityNumber(person.identityNumber).ok
   return (
     <fieldset className="card question kinds">
       <legend>{label}</legend>
-      {person.name !== me.name && (
+      {person.name === me.name ? (
+        <button type="button" className="text" onClick={() => onChange(nobody)}>
+          {t('mobile.services.forAnother')}
+        </button>
+      ) : (
         <button type="button" className="text" onClick={() => change({ name: me.name })}>
           {t('mobile.services.forMe')}
         </button>

@@ -12,6 +12,7 @@ import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'
 import { may } from '../meeting/gathering.ts'
+import { dayIn } from '../parts/days.ts'
 import { Page } from '../parts/Page.tsx'
 import { Rows } from '../parts/Rows.tsx'
 import { placesFor } from '../places.ts'
@@ -106,10 +107,10 @@ function Mine() {
       <h2 id="mine">{t('mobile.services.mine')}</h2>
       {mine.data === undefined && (mine.error ? <Failed problem={mine.error} retry={() => void mine.refetch()} /> : <Loading />)}
       <Rows
-        rows={(mine.data?.items ?? []).map(({ id, words, stateWords, name, openedOn }) => ({
+        rows={(mine.data?.items ?? []).map(({ id, words, stateWords, name, openedOn, said }) => ({
           href: `/cases/${id}`,
           name: say(words),
-          note: [name, say(stateWords), showDay(openedOn, language)].filter(Boolean).join(' · '),
+          note: [name, say(stateWords), showDay(dayIn(said) ?? openedOn, language)].filter(Boolean).join(' · '),
         }))}
       />
     </section>

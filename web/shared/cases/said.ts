@@ -11,9 +11,11 @@ import {
   asked,
   type Attached,
   type Carried,
+  type Chosen,
   type Field,
   type Form,
   groundAsText,
+  isChosen,
   isKnown,
   latestOf,
   type Member,
@@ -74,6 +76,10 @@ export const answersInWords = (form: Form<Carried>, answers: Answers, say: Say):
   ].flatMap(([key, field]): [string, string][] =>
     answers[key] === undefined ? [] : [[say(field.short ?? field.words), answerInWords(field, answers[key], say)]],
   )
+
+/** The case that a complaint is about. */
+export const complainedOf = ({ procedure, entries: [opening] }: CaseShown): Chosen | undefined =>
+  procedure === 'service-complaint' ? [opening?.answers['about']].find(isChosen) : undefined
 
 /** What was said last in a form, however often it was sent. */
 export const latestTo = (entries: CaseShown['entries'], form: string | null): Answers =>
