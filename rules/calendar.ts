@@ -74,6 +74,20 @@ export function calendarEdition(): unknown {
 }
 
 function dayAt(day: string, local: readonly Holiday[], market: Market | null): CalendarDay {
+  const known = nationalDays.get(day) ?? nationalDay(day)
+  nationalDays.set(day, known)
+  return {
+    ...known,
+    holidays: [...known.holidays, ...local],
+    market: market !== null && isMarketDay(day, market),
+    provisional: known.provisional || local.some((holiday) => holiday.provisional),
+  }
+}
+
+/** What is the same in all counties is looked up once for all of them. */
+const nationalDays = new Map<string, Omit<CalendarDay, 'market'>>()
+
+function nationalDay(day: string): Omit<CalendarDay, 'market'> {
   const lunar = calendar.getLunarDate(day)
   const weekday = ((new Date(`${day}T00:00:00Z`).getUTCDay() + 6) % 7) + 1
   const published = isKnown(day.slice(0, 4))
@@ -88,9 +102,8 @@ function dayAt(day: string, local: readonly Holiday[], market: Market | null): C
     },
     lunarDay: lunar.lunarDay,
     work: working ? (weekday <= 5 ? 'WORKDAY' : 'MAKE_UP') : national === undefined ? 'WEEKEND' : 'HOLIDAY',
-    holidays: national === undefined ? local : [national, ...local],
-    market: market !== null && isMarketDay(day, market),
-    provisional: !published || local.some((holiday) => holiday.provisional),
+    holidays: national === undefined ? [] : [national],
+    provisional: !published,
   }
 }
 

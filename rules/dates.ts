@@ -5,8 +5,12 @@
 
 /** The day it is in Asia/Shanghai at this moment. */
 export function dayOf(moment: Date): string {
-  return shanghai.format(moment)
+  const time = moment.getTime()
+  return time >= withoutSummerTime ? new Date(time + 8 * 3_600_000).toISOString().slice(0, 10) : shanghai.format(moment)
 }
+
+/** Since then the clocks of China have not been changed, and to add eight hours is many times quicker than to ask. */
+const withoutSummerTime = Date.UTC(1992, 0)
 
 // sv-SE writes dates as ISO 8601 does.
 const shanghai = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', year: 'numeric', month: '2-digit', day: '2-digit' })

@@ -6,6 +6,7 @@ import { type Operation, type Side, sides } from '#contract/operation'
 import type { Context } from './context.ts'
 import { type RawBuilder, sql } from './database.ts'
 import { cannot, DomainError, type Sentence } from './errors.ts'
+import { few } from './rows.ts'
 
 /** People who had a hand in something, by their accounts or by their own records (`subjectId`, `personId`). */
 export interface Hands {
@@ -59,11 +60,16 @@ function refuseOthers(wanted: Side | 'EITHER', standing: readonly Side[]): void 
  * SQL: does the account `a` belong to one of them? Two accounts with the same record are one person, and so are two of the same name where only one has a
  * record: a post may have been given to a number that is not in the file. Accounts that never held a post call themselves what they like.
  */
-export const isOneOf = ({ accounts = [], subjects = [] }: Hands): RawBuilder<boolean> => sql<boolean>`
-  (a.id = any(${accounts}::uuid[]) or a.subject_id = any(${subjects}::uuid[]) or a.person_id = any(${subjects}::uuid[])
-    or exists (select from platform.account same where (same.id = any(${accounts}::uuid[]) or same.subject_id = any(${subjects}::uuid[]))
+export function isOneOf(hands: Hands): RawBuilder<boolean> {
+  const [accounts, subjects] = [hands.accounts, hands.subjects].map((ids = []) =>
+    Array.isArray(ids) ? few(ids, 'uuid') : sql`${ids}::uuid[]`,
+  )
+  return sql<boolean>`
+  (a.id = any(${accounts}) or a.subject_id = any(${subjects}) or a.person_id = any(${subjects})
+    or exists (select from platform.account same where (same.id = any(${accounts}) or same.subject_id = any(${subjects}))
       and (same.subject_id = a.subject_id or same.person_id = a.person_id or (same.name = a.name and (same.subject_id is null) <> (a.subject_id is null)
         and exists (select from platform.post held where held.account_id = case when same.subject_id is null then same.id else a.id end))))) is true`
+}
 
 async function refuseHands(ctx: Context, who: Sentence, hands: Hands): Promise<void> {
   const { own } = await ctx.get(sql<{ own: boolean }>`

@@ -82,7 +82,7 @@ export {
   writeKeys,
 } from './secrets.ts'
 export { translate } from './present.ts'
-export { insert, put, relation, save, update } from './rows.ts'
+export { few, insert, put, relation, save, update } from './rows.ts'
 export { inTurn } from './inTurn.ts'
 export { sentAgain } from './sentAgain.ts'
 export { isDay, isId } from './shapes.ts'

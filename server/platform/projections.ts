@@ -51,9 +51,8 @@ const most = 2000
 const idleMilliseconds = 100
 /** After a step the next events gather for so long: under load a step a commit would cost more than the writes themselves. */
 const gatherMilliseconds = 250
-/** While it is mostly others that are busy, it need not look that often. */
-const unwantedMilliseconds = 1000
-const manyUnwanted = 100
+/** After a slow step they gather four times as long as it took, up to this: much of what a step costs is the same for ten events as for a hundred. */
+const mostGatherMilliseconds = 750
 const failureMilliseconds = 2000
 
 type Row = Event & { transaction: string; position: number }
@@ -79,6 +78,30 @@ const withNews = (names: readonly string[]) => sql<{ name: string }>`
     where (e.transaction, e.position) > (coalesce(p.transaction, '0'), coalesce(p.position, 0))
       and e.transaction < pg_snapshot_xmin(pg_current_snapshot())
     order by e.transaction, e.position limit 1)`
+
+/**
+ * Moves those of the projections past the next events that listen to none of them. Most listen to none of what keeps a house busy, and a step of
+ * its own for each cost more than the writes themselves. What is being stepped or held is left alone. @returns their names
+ */
+function passOver(projections: readonly Projection[]) {
+  const listened = projections.flatMap(({ name, listens }) => listens.map((type) => ({ name, type })))
+  const first = (column: string) => sql`(select ${sql.ref(column)} from own order by transaction, position limit 1)`
+  return sql<{ name: string }>`
+    with own as (select name, transaction, position from platform.projection where name = any(${projections.map(({ name }) => name)}::text[]) for update skip locked),
+    latest as (
+      select distinct on (type) * from (
+        select type, transaction, position from platform.event
+        where (transaction, position) > (${first('transaction')}, ${first('position')}) and transaction < pg_snapshot_xmin(pg_current_snapshot())
+        order by transaction, position limit ${mostSeen}) e
+      order by type, transaction desc, position desc)
+    update platform.projection p set transaction = last.transaction, position = last.position, moved_at = platform.now()
+    from own, (select * from latest order by transaction desc, position desc limit 1) last
+    where p.name = own.name and (own.transaction, own.position) < (last.transaction, last.position) and not exists (
+      select from latest e join unnest(${listened.map(({ name }) => name)}::text[], ${listened.map(({ type }) => type)}::text[]) as l (name, type)
+        on e.type = l.type or (l.type like '%.' and starts_with(e.type, l.type))
+      where l.name = own.name and (e.transaction, e.position) > (own.transaction, own.position))
+    returning p.name`
+}
 
 /** What a step did. */
 interface Step {
@@ -226,17 +249,24 @@ export function runProjections(pool: Pool, projections: readonly Projection[], l
   const clock = setInterval(() => {
     for (const { name } of projections) void measure(name).catch(() => {})
   }, 5000)
+  /** @returns whether any had news */
+  const wake = async (idle: readonly Keeper[]) => {
+    const named = (rows: readonly { name: string }[]) => idle.filter((keeper) => rows.some(({ name }) => name === keeper.name))
+    const news = named(await transact(pool, (ctx) => ctx.query(withNews(idle.map(({ name }) => name))), { reads: true }))
+    if (news.length === 0) return false
+    const passed = named(await transact(pool, (ctx) => ctx.query(passOver(news.map(({ projection }) => projection)))))
+    for (const keeper of news) if (!passed.includes(keeper)) keeper.wake()
+    return true
+  }
   let stopped = false
   const look = async () => {
     while (!stopped) {
       // Begun first, so that a commit during the question is asked about as well.
       const rested = rest.begin(idleMilliseconds)
       const idle = keepers.filter((keeper) => keeper.idle)
-      if (idle.length > 0) {
-        // When the database does not answer, each finds out for itself and says so.
-        const news = await transact(pool, (ctx) => ctx.query(withNews(idle.map(({ name }) => name))), { reads: true }).catch(() => idle)
-        for (const keeper of idle) if (news.some(({ name }) => name === keeper.name)) keeper.wake()
-      }
+      // When the database does not answer, each finds out for itself and says so.
+      const hadNews = idle.length > 0 && (await wake(idle).catch(() => idle.forEach((keeper) => keeper.wake())))
+      if (hadNews === true) await pause(gatherMilliseconds)
       await rested
     }
   }
@@ -270,10 +300,10 @@ class Rest {
 
 /** Keeps one projection moving, beside the others, so that a slow or a broken one holds up only itself. */
 class Keeper {
-  /** It has read everything and waits to be woken. */
+  /** It has read everything it listens to, and waits to be woken. */
   idle = false
+  readonly projection: Projection
   readonly #pool: Pool
-  readonly #projection: Projection
   readonly #log: Logger
   readonly #rest = new Rest()
   readonly #running: Promise<void>
@@ -281,13 +311,13 @@ class Keeper {
 
   constructor(pool: Pool, projection: Projection, log: Logger) {
     this.#pool = pool
-    this.#projection = projection
+    this.projection = projection
     this.#log = log
     this.#running = this.#run()
   }
 
   get name(): string {
-    return this.#projection.name
+    return this.projection.name
   }
 
   wake(): void {
@@ -303,11 +333,12 @@ class Keeper {
   async #run(): Promise<void> {
     while (!this.#stopped) {
       try {
-        const { seen, wanted, more } = await step(this.#pool, this.#projection)
+        const began = performance.now()
+        const { wanted, more } = await step(this.#pool, this.projection)
         if (more || this.#stopped) continue
-        this.idle = seen === 0
-        if (this.idle) await this.#rest.begin()
-        else await this.#rest.begin(wanted === 0 && seen >= manyUnwanted ? unwantedMilliseconds : gatherMilliseconds)
+        this.idle = wanted === 0
+        const gather = Math.min(mostGatherMilliseconds, 4 * (performance.now() - began))
+        await this.#rest.begin(this.idle ? undefined : Math.max(gatherMilliseconds, gather))
         this.idle = false
       } catch (error) {
         if (this.#stopped) return

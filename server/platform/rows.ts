@@ -28,6 +28,15 @@ export const relation = (table: string, rows: readonly Row[]): RawBuilder<unknow
   sql`jsonb_populate_recordset(null::${sql.table(table)}, ${JSON.stringify(rows.map(asJson))}::jsonb)`
 
 /**
+ * SQL: a short list whose length the planner is not told. Told of two, it finds that a plan for ten costs more, and makes a new one at every call: for a
+ * statement that goes by key that costs more than to run it.
+ *
+ *     where id = any(${few(ids, 'uuid')})
+ */
+export const few = (values: readonly unknown[], type: string): RawBuilder<unknown> =>
+  sql`(select ${values}::${sql.raw(type)}[])::${sql.raw(type)}[]`
+
+/**
  * SQL: new rows, one, many or none. What none of them names has the default of its column; what only some name is null in the others.
  *
  *     await ctx.query(insert('plans.kit', { county, id, ...content, contentHash }))

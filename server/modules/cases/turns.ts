@@ -1,6 +1,6 @@
 /** Who is waited for in a case, where and until when: what worklists, 今天 and the walls read. */
 import { randomUUID } from 'node:crypto'
-import { type Context, sql } from '#platform'
+import { type Context, few, sql } from '#platform'
 import { dueHere, isOffice, permissionOf, remindDaysOf, stateOf, type Wait, waitOf, waitsFor } from '#procedures'
 import { addDays } from '#rules'
 import { handsIn, memberOn, placeFor, recusedIn } from './sides.ts'
@@ -84,7 +84,10 @@ export async function setTurns(ctx: Context, whole: Whole, today: string, before
     select ${county}, t.id, ${id}, t.side, t.node_id, t.path, t.person_id, ${today}, t.stands, t.due_on, t.due_at, t.may, t.hands::uuid[], t.raised, ${remindOn(whole, today)}::date,
       row_number() over (partition by t.node_id, t.person_id order by t.side) = 1
       and not exists (select from cases.turn b where b.county = ${county} and b.case_id = ${id} and (b.node_id = t.node_id or b.person_id = t.person_id))
-    from unnest(${turns.map(() => randomUUID())}::uuid[], ${turns.map(({ side }) => side)}::text[], ${turns.map(({ nodeId }) => nodeId)}::uuid[],
+    from unnest(${few(
+      turns.map(() => randomUUID()),
+      'uuid',
+    )}, ${turns.map(({ side }) => side)}::text[], ${turns.map(({ nodeId }) => nodeId)}::uuid[],
       ${turns.map(({ path }) => path)}::text[], ${turns.map(({ personId }) => personId)}::uuid[], ${turns.map(({ may }) => may)}::text[],
       ${turns.map(({ hands }) => `{${hands.join(',')}}`)}::text[], ${turns.map(({ raised }) => raised)}::boolean[],
       ${waits.map(({ stands }) => stands)}::text[], ${waits.map(({ due }) => due?.day ?? null)}::date[], ${waits.map(momentOf)}::timestamptz[])

@@ -1,6 +1,6 @@
 /** Who may decide where somebody else may not: one has had a hand in it, and there is always another. */
 import { holds, ofMembership, type Permission, type Role, roleNames, roles } from '#contract/roles'
-import { type Context, type Hands, isOneOf, type Node, type Sentence, sql } from '#platform'
+import { type Context, few, type Hands, isOneOf, type Node, type Sentence, sql } from '#platform'
 import { superiorsOf, trailOf } from './nodes.ts'
 import { seatsOf } from './terms.ts'
 
@@ -40,9 +40,15 @@ export async function whoElse(
   const rows = await ctx.query(sql<{ accountId: string; name: string; memberId: string; nodeId: string; role: (typeof roleNames)[number] }>`
     select distinct on (a.id, p.node_id) a.id as "accountId", a.name, a.subject_id as "memberId", p.node_id, p.role
     from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = any(${places.map((place) => place.id)}::uuid[]) and p.role = any(${able}::text[]) and a.closed_at is null
+    where p.node_id = any(${few(
+      places.map((place) => place.id),
+      'uuid',
+    )}) and p.role = any(${few(able, 'text')}) and a.closed_at is null
       and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today()) and not ${isOneOf(hands)}
-      and (p.role <> all(${ofMembership}::text[]) or (p.node_id = ${id} and a.subject_id = any(${seats.map(({ memberId }) => memberId)}::uuid[])))
+      and (p.role <> all(${ofMembership}::text[]) or (p.node_id = ${id} and a.subject_id = any(${few(
+        seats.map(({ memberId }) => memberId),
+        'uuid',
+      )})))
     order by a.id, p.node_id, p.role = any(${ofMembership}::text[]), p.from_day limit 500`)
   for (const place of places) {
     const here = rows.filter(({ nodeId }) => nodeId === place.id)
