@@ -277,6 +277,26 @@ test('a broken projection says why, without the values, and does not hold up the
   expect(lines.join('')).not.toContain(name)
 })
 
+// Was: each took a step of its own, eight round trips, past every event that it did not listen to.
+test('those that listen to none of the events are moved past them together, and miss none that they do listen to', async () => {
+  const deaf = Array.from({ length: 12 }, () => ({ ...counter(), listens: ['other.', 'test.happ'] }))
+  const [byName, byBeginning] = [{ ...counter(), listens: ['test.happened'] }, counter()]
+  const every = [...deaf, byName, byBeginning]
+  await write()
+  await catchUp(pool, every)
+  let questions = 0
+  const counting = { ...pool, connect: () => ((questions += 1), pool.connect()) }
+  const running = runProjections(counting, every, openLog('error', { write: () => {} }), new Metrics(pool))
+  await expect.poll(() => questions).toBeGreaterThan(every.length + 2)
+  await write()
+  await write()
+  await expect.poll(() => Promise.all(every.map(({ name }) => lag(pool, name)))).toEqual(every.map(() => 0))
+  await running.stop()
+  expect([byName.order, byBeginning.order, deaf.flatMap(({ order }) => order)]).toEqual([[1, 2, 3], [1, 2, 3], []])
+  const movers = sql`select distinct xmin::text from platform.projection where name = any(${deaf.map(({ name }) => name)}::text[])`
+  expect(await transact(pool, (ctx) => ctx.query(movers)), 'transactions that moved them').toHaveLength(1)
+})
+
 // Was: each asked for itself ten times a second, a hundred transactions a second in a house where nothing happens.
 test('however many rest, one question asks for all of them', async () => {
   const asked = async (projections: Projection[]) => {

@@ -119,9 +119,11 @@ const nothing: Step = { seen: 0, wanted: 0, more: false }
 export async function step(pool: Pool, projection: Projection): Promise<Step> {
   return transact(pool, async (ctx) => {
     if ((await ctx.query(withNews([projection.name]))).length === 0) return nothing
-    await ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`)
-    const cursor = await ctx.find(sql<{ transaction: string; position: number }>`
-      select transaction::text, position from platform.projection where name = ${projection.name} for update skip locked`)
+    const [, cursor] = await Promise.all([
+      ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`),
+      ctx.find(sql<{ transaction: string; position: number }>`
+        select transaction::text, position from platform.projection where name = ${projection.name} for update skip locked`),
+    ])
     if (cursor === undefined) return nothing
     // Looked at in the index alone; read is only what it listens to.
     const seen = await ctx.find(sql<{ transaction: string; position: number; count: number }>`

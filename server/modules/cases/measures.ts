@@ -38,8 +38,10 @@ const atRest = procedures.flatMap((defined) =>
   }),
 )
 
+const isAwaited = sql<boolean>`${itsKind} || ' ' || k.state <> all(${atRest}::text[])`
+
 /** SQL: is somebody still to do something in the case `k`? */
-const isInHand = sql<boolean>`(k.closed_on is null and ${itsKind} || ' ' || k.state <> all(${atRest}::text[]))`
+const isInHand = sql<boolean>`(k.closed_on is null and ${isAwaited})`
 
 /** SQL: was the case `k` open on this day or later? Indexes find these without reading the years before. */
 const isRecent = (day: string) => sql<boolean>`(k.closed_on is null or k.closed_on >= ${day}::date)`
@@ -112,20 +114,24 @@ const received = (among: RawBuilder<unknown> | undefined, which: RawBuilder<unkn
     ? sql`cases.case k join (${placesAll}) p on p.id = k.received_by and ${isCounted} and ${which}`
     : sql`(${among}) p(county, id) cross join lateral (select * from cases.case k where k.received_by = p.id and ${isCounted} and ${which} offset 0) k`
 
+/** SQL: the beginning of a day's month. Cases are counted first and named afterwards: to write a month out costs more than to read a case. */
+export const monthOf = (day: RawBuilder<unknown>) => sql`date_trunc('month', ${day}::timestamp)`
+
 export const measures: readonly Counted[] = [
   {
     span: 'now',
     rows: (among) => sql`
-      select p.county, p.id as organisation_id, 'now' as period, ${nameOf(sql`m.name`)} as measure, count(*) as value
-      from ${received(among, isInHand)} join (values ('open', false), ('late', true)) m(name, late) on k.late or not m.late
-      group by 1, 2, 4`,
+      select k.county, k.id as organisation_id, 'now' as period, ${nameOf(sql`m.name`)} as measure, k.value from (
+        select p.county, p.id, k.procedure, k.state, k.late, count(*) as value from ${received(among, sql`k.closed_on is null`)} group by 1, 2, 3, 4, 5) k
+      join (values ('open', false), ('late', true)) m(name, late) on k.late or not m.late where ${isAwaited}`,
   },
   {
     span: 'month',
     rows: (among, since) => sql`
-      select p.county, p.id as organisation_id, to_char(m.day, 'YYYY-MM') as period, ${nameOf(sql`m.name`)} as measure, count(*) as value
-      from ${received(among, isRecent(since))} cross join lateral (values ('opened', k.opened_on), ('closed', k.closed_on)) m(name, day)
-      where m.day is not null group by 1, 2, 3, 4`,
+      select k.county, k.id as organisation_id, to_char(m.month, 'YYYY-MM') as period, ${nameOf(sql`m.name`)} as measure, k.value from (
+        select p.county, p.id, ${itsKind} as procedure, ${monthOf(sql`k.opened_on`)} as opened, ${monthOf(sql`k.closed_on`)} as closed, count(*) as value
+        from ${received(among, isRecent(since))} group by 1, 2, 3, 4, 5) k
+      cross join lateral (values ('opened', k.opened), ('closed', k.closed)) m(name, month) where m.month is not null`,
   },
 ]
 

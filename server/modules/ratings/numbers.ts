@@ -1,4 +1,5 @@
 /** Satisfaction and the response rate. A rating counts where and when its case does: at the place that received it, in the month in which it ended. */
+import { monthOf } from '#cases'
 import type { ReturnsOf } from '#contract/operation'
 import { type countRatings, isBad, ratingLevels, ratingReasons } from '#contract/ratings'
 import { type Context, type Counted, hiddenAmong, mayShow, type Node, sql } from '#platform'
@@ -13,8 +14,8 @@ type Given = NonNullable<Numbers['all']['given']>
 export const ofRatings: Counted = {
   span: 'month',
   rows: (among, since) => sql`
-    select g.county, g.id as organisation_id, g.period, 'ratings.' || m.name as measure, g.value from (
-      select p.county, p.id, to_char(k.closed_on, 'YYYY-MM') as period, r.level, r.reasons, r.excluded, count(*) as value
+    select g.county, g.id as organisation_id, to_char(g.month, 'YYYY-MM') as period, 'ratings.' || m.name as measure, g.value from (
+      select p.county, p.id, ${monthOf(sql`k.closed_on`)} as month, r.level, r.reasons, r.excluded, count(*) as value
       from ${endedAt(among, since)} left join ratings.rating r on r.county = k.county and r.id = k.id
       where ${isRated} group by 1, 2, 3, 4, 5, 6) g
     cross join lateral (
