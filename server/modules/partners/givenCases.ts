@@ -2,6 +2,7 @@
 import { itsKind, move, present, readWhole, refuse, refuseAmiss, type Whole } from '#cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/partners'
+import { holds } from '#contract/roles'
 import { type Context, DomainError, inNameOf, isId, pageOf, type Services, sql, wrongCursor } from '#platform'
 import { filesIn, list } from '#procedures'
 import { dayOf } from '#rules'
@@ -14,15 +15,28 @@ const sidesOf = ({ agencyId }: Partner, { offices }: Whole) => [...offices].flat
 /** SQL: the turn `t` is one that a system takes. What was handed up for being late, and looking on, are for people. */
 export const isTaken = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
 
-/** The work sees this one case, and the applicant sees that the system looked. @throws DomainError KEY_REFUSED, NOT_FOUND */
+const renewKey = () =>
+  new DomainError('NOT_ALLOWED', {
+    sentence: {
+      zh: '请本单位现任负责人换一个新密钥，再办理办件。',
+      en: 'For cases, have the key renewed by a present head of this agency.',
+    },
+  })
+
+/**
+ * The work sees this one case, and the applicant sees that the system looked. Whoever was shown the key must head the agency today.
+ * @throws DomainError KEY_REFUSED, NOT_ALLOWED, NOT_FOUND
+ */
 export async function withGivenCase<T>(
   ctx: Context,
-  keys: Keys,
+  keys: Keys & Pick<Services, 'identity'>,
   caseId: string,
   does: 'read' | 'move',
   work: (part: Context, whole: Whole, partner: Partner) => Promise<T>,
 ): Promise<T> {
   const partner = await partnerOf(ctx, undefined, 'DEPARTMENT')
+  const posts = partner.keyedBy === null ? undefined : await keys.identity.posts(ctx, partner.keyedBy)
+  if (posts?.some(({ role, node }) => node.id === partner.agencyId && holds(role, 'decide:case', true)) === false) throw renewKey()
   return ctx.as({ ...inNameOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
     const which = sql`k.id = ${caseId} and ${itsKind} = 'service'
       and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${partner.agencyId} and ${isTaken})`
@@ -72,9 +86,7 @@ async function holderOf(ctx: Context, { keyedBy }: Partner) {
   const holder = await ctx.find(sql<{ id: string; name: string; personId: string | null; subjectId: string | null }>`
     select id, name, person_id, subject_id from platform.account where id = ${keyedBy}`)
   if (holder !== undefined) return holder
-  throw new DomainError('NOT_ALLOWED', {
-    sentence: { zh: '请先换一个新密钥，再办理办件。', en: 'Have the key renewed before it takes steps in cases.' },
-  })
+  throw renewKey()
 }
 
 /** Once for each `entryId`, by the same rules as at a desk. @throws DomainError WRONG_STATE, SAME_PERSON, STALE_VERSION, INVALID, ID_TAKEN */

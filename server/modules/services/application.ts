@@ -8,7 +8,7 @@ import { mendingSteps } from '#procedures/services'
 import { addYears, dayOf } from '#rules'
 import { refuseByEarlier, refuseErasing, seenAgainst } from './earlier.ts'
 import { actByMandate } from './mandates.ts'
-import { issueMended, mendedIn } from './mend.ts'
+import { issueMended, mendedIn, refuseMoreThanSlip } from './mend.ts'
 import { refuseFlood } from './round.ts'
 
 /** Source: 民法典 17. */
@@ -119,16 +119,16 @@ export const ofApplications: Partial<Consequences> = {
     return Promise.resolve({ ...supplyBy(said, areaCode, on), ...(!atOffice && { unproven: 'SAID' }) })
   },
   erased: refuseErasing,
-  brings(ctx, whole, step, said) {
+  async brings(ctx, whole, step, said) {
     const { areaCode, life } = whole
     if (step === 'distinguish') return seenAgainst(ctx, whole)
     const on = dayOf(ctx.now)
     if (mendingSteps.includes(step)) {
-      const mended = mendedIn(whole, said, on)
+      const mended = await mendedIn(ctx, whole, step, said)
       refuseImpossible({ ...life.answers, ...mended }, on, 'mended')
-      return Promise.resolve(mended)
+      return mended
     }
-    if (step !== 'correct') return Promise.resolve({})
+    if (step !== 'correct') return {}
     const [before, now] = [life.answers['applicant'], said['applicant']]
     refuseUnfit(said, areaCode, on)
     // Its receipt, its mandate and whoever saw the card were for this person.
@@ -139,12 +139,13 @@ export const ofApplications: Partial<Consequences> = {
         'A correction keeps the applicant. If the number was wrong, withdraw and apply anew.',
       )
     const stays = Object.entries(life.answers).filter(([key]) => key === 'life' || key === 'unproven')
-    return Promise.resolve({ ...supplyBy(said, areaCode, on), ...Object.fromEntries(stays) })
+    return { ...supplyBy(said, areaCode, on), ...Object.fromEntries(stays) }
   },
   async moved(...step) {
     refuseUnchanged(step[2], step[3])
     await refuseByEarlier(...step)
     await actByMandate(...step)
+    await refuseMoreThanSlip(...step)
     await issueMended(...step)
   },
 }

@@ -26,7 +26,14 @@ async function numbersOf(ctx: Context, whole: Whole, field: string, which: RawBu
   return found.map(({ number }) => numberInParts(number))
 }
 
-/** Numbers of the cases that speak against a grant: the same was granted for the same child, deceased or applicant, or the applicant's death was certified. */
+/** Numbers of the other cases of this item, running or granted, that name its child. */
+export const forSameChild = (ctx: Context, whole: Whole): Promise<string[]> =>
+  numbersOf(ctx, whole, 'childName', sql`k.procedure = ${whole.procedure} and (k.closed_on is null or ${isGranted})`)
+
+/**
+ * Numbers of the cases that speak against a grant: the same was granted for the same child, deceased or applicant, or the death was certified of the
+ * applicant, or of the child that is to be paid for.
+ */
 export async function against(ctx: Context, whole: Whole): Promise<{ twins: string[]; deaths: string[] }> {
   const [field = ''] = subjectOf(whole.life.answers) ?? []
   // Two heads who grant at the same moment: the second sees the first.
@@ -39,10 +46,10 @@ export async function against(ctx: Context, whole: Whole): Promise<{ twins: stri
   const isPast = sql`k.procedure = ${pastCodeOf(code)} and ${wasDone} and k.closed_on >= ${since}`
   const twins = await numbersOf(ctx, whole, field, sql`((${isTwin}) or (${isPast}))`)
   const ofApplicant = field === 'applicant' ? [] : await numbersOf(ctx, whole, 'applicant', isPast)
-  return {
-    twins: [...new Set([...twins, ...ofApplicant])],
-    deaths: await numbersOf(ctx, whole, 'applicant', sql`c.field = 'deceased' and ${isGranted}`),
-  }
+  const deaths = await numbersOf(ctx, whole, 'applicant', sql`c.field = 'deceased' and ${isGranted}`)
+  if (pays && field === 'childName')
+    deaths.push(...(await numbersOf(ctx, whole, field, sql`k.procedure = 'service.death-certificate' and ${isGranted}`)))
+  return { twins: [...new Set([...twins, ...ofApplicant])], deaths }
 }
 
 /** What a head has seen when they say why it is granted all the same; whatever comes later is asked about again. @throws DomainError WRONG_STATE */
@@ -62,7 +69,7 @@ export const refuseByEarlier: Consequences['moved'] = async (ctx, _keys, whole, 
   const { despite = '' } = whole.life.answers as { despite?: string }
   const why = [
     { numbers: untrue, zh: '申请人曾因承诺不实被撤销', en: 'An earlier promise of theirs was untrue' },
-    { numbers: deaths, zh: '申请人已经办过身后事', en: 'The applicant is on record as deceased' },
+    { numbers: deaths, zh: '申请人或孩子已经办过身后事', en: 'The applicant or the child is on record as deceased' },
     { numbers: twins, zh: '同一个人的同一事项已经批准过', en: 'The same was granted for this person already' },
   ].find(({ numbers }) => numbers.some((number) => !despite.includes(number)))
   if (why === undefined) return

@@ -1,47 +1,69 @@
 /** 更正笔误: what makes a slip of the pen, and what follows when one is mended. */
-import type { Consequences, Whole } from '#cases'
+import { type Consequences, readShown, type Whole } from '#cases'
 import { findCertificate, reissue } from '#certificates'
-import { wrong } from '#platform'
-import { amissIn, type Answers, isPerson, subjectOf } from '#procedures'
+import { type Context, wrong } from '#platform'
+import { amissIn, type Answers, isChosen, isPerson, subjectOf } from '#procedures'
 import { mendingSteps } from '#procedures/services'
-import { against } from './earlier.ts'
+import { dayOf } from '#rules'
+import { against, forSameChild } from './earlier.ts'
 
 const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.answers.${key}`, zh, en)
 
 const textOf = (answer: unknown): string => (isPerson(answer) ? answer.name : typeof answer === 'string' ? answer : '')
 
-/** How many characters one has that the other lacks; two that changed places count for nothing. */
-function lacking(one: string, other: string): number {
-  const left = Array.from(other)
-  return Array.from(one).filter((character) => !left.includes(character) || left.splice(left.indexOf(character), 1).length === 0).length
+/** Does one become the other by so many slips: a character that is wrong, missing or too much, or two neighbours that changed places? */
+function isWithin(one: readonly string[], other: readonly string[], most: number): boolean {
+  const at = one.findIndex((character, n) => character !== other[n])
+  if (at === -1) return other.length - one.length <= most
+  const restIs = (a: number, b: number) => isWithin(one.slice(at + a), other.slice(at + b), most - 1)
+  const isTurned = one[at] === other[at + 1] && one[at + 1] === other[at]
+  return most > 0 && (restIs(1, 1) || restIs(1, 0) || restIs(0, 1) || (isTurned && restIs(2, 2)))
 }
 
-/**
- * The mended answer, and how it read. A slip is one character, or two in more than four. It is measured against what the applicant said, so that no row of
- * slips leads to another name.
- * @throws DomainError INVALID at the question
- */
-export function mendedIn({ defined, rows, life }: Whole, said: Answers, today: string): Answers {
+/** The mended answer, and how it read. @throws DomainError INVALID at the question */
+export async function mendedIn(ctx: Context, whole: Whole, step: string, said: Answers): Promise<Answers> {
+  const { defined, life } = whole
   const [key, text] = [textOf(said['slip']), textOf(said['mended']).trim()]
   const { applicant, childName, childBorn, [key]: before } = life.answers
   const field = defined.forms[defined.opens.form]?.[key]
   if (field === undefined || before === undefined)
     throw amiss('slip', '申请里没有填这一项，请另选。', 'The application does not answer this; choose another.')
   if (text === textOf(before)) throw amiss('mended', '和现在写的一样，请写正确的写法。', 'It reads so already; write what is right.')
-  const applied = textOf(rows.findLast(({ step }) => step === 'open' || step === 'correct')?.answers[key])
-  const most = applied.length > 4 ? 2 : 1
-  if (Math.max(lacking(text, applied), lacking(applied, text)) > most)
-    throw amiss(
-      'mended',
-      `申请时写的是“${applied}”，笔误最多差${most}个字。差得更多，或身份证号错了，请重新申请。`,
-      `It was applied for as “${applied}”, and a slip differs by at most ${most}. For more, or for a wrong identity number, apply anew.`,
-    )
   const now = { [key]: isPerson(before) ? { ...before, name: text } : text }
-  const fault = amissIn(key, field, { ...life.answers, ...now }, field.lies === 'back' ? { today } : {})
+  const fault = amissIn(key, field, { ...life.answers, ...now }, field.lies === 'back' ? { today: dayOf(ctx.now) } : {})
   if (fault !== undefined) throw amiss('mended', fault.zh, fault.en)
+  const isOfChild = key === 'childName' || key === 'childBorn'
+  // Else the second of two applications would become one for another child, and both be granted.
+  const [twin] = isOfChild && step === 'mend' ? await forSameChild(ctx, whole) : []
+  if (twin !== undefined)
+    throw amiss(
+      'slip',
+      `另一件（${twin}）也是给这个孩子办的。如果是两个孩子，请撤回写错的那件，重新申请。`,
+      `Another case (${twin}) is for this child too. If they are two, withdraw the one that is miswritten and apply anew.`,
+    )
   // A child is found by these together.
-  const child = key === 'childName' || key === 'childBorn' ? { applicant, childName, ...(childBorn !== undefined && { childBorn }) } : {}
+  const child = isOfChild ? { applicant, childName, ...(childBorn !== undefined && { childBorn }) } : {}
   return { miswritten: textOf(before), ...child, ...now }
+}
+
+/**
+ * One slip, or two in more than four characters. They are measured against what the applicant said, also in one thing in life, so that no row of slips
+ * leads to another name. @throws DomainError INVALID at the question
+ */
+export const refuseMoreThanSlip: Consequences['moved'] = async (ctx, keys, whole, [taken]) => {
+  if (taken === undefined || !mendingSteps.includes(taken.step)) return
+  const key = textOf(taken.answers['slip'])
+  const { life } = whole.life.answers
+  const { rows } = isChosen(life) ? await readShown(ctx, keys, { county: whole.county, id: life.entryId }) : whole
+  const said = whole.rows.findLast(({ step }) => step === 'correct') ?? rows.findLast(({ step }) => step === 'open' || step === 'correct')
+  const applied = textOf(said?.answers[key])
+  const most = applied.length > 4 ? 2 : 1
+  if (isWithin(Array.from(applied), Array.from(textOf(taken.answers[key])), most)) return
+  throw amiss(
+    'mended',
+    `申请时写的是“${applied}”，笔误最多差${most}个字。差得更多，或身份证号错了，请重新申请。`,
+    `It was applied for as “${applied}”, and a slip differs by at most ${most}. For more, or for a wrong identity number, apply anew.`,
+  )
 }
 
 /** What was mended in a case, by its questions. */

@@ -255,6 +255,19 @@ test('a department’s own system, down when the case came, finds it afterwards,
   for (const { secret: key } of [system, await register(at.civilHead)])
     expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('SAME_PERSON')
   expect(await at.civilHead.refused(caseId, 'grant', { amount: 5000 })).toContain('另一个人')
+  // Nor by the key of a head who has left, or of one above, who decides nothing here at a desk.
+  const [gone, mayor] = [
+    await deskAt(place, '前局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    await deskAt(place, '常务副县长', county, undefined, 'AGENCY_HEAD'),
+  ]
+  const unfit = [await register(gone), await register({ ...mayor, organisationId: at.civil.organisationId })]
+  await place.inside((ctx) =>
+    ctx.query(sql`update platform.post set from_day = '2026-01-01', until_day = '2026-02-01' where id = ${gone.person.postId}`),
+  )
+  for (const { secret: key } of unfit) {
+    expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('NOT_ALLOWED')
+    expect((await place.stranger.refusal(partners.getGivenCase, { ...asked, secret: key })).code).toBe('NOT_ALLOWED')
+  }
   const deputys = await register(await deskAt(place, '分管局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'))
   await place.stranger.call(partners.moveGivenCase, { ...granted, secret: deputys.secret })
   expect(await own(caseId)).toMatchObject({ end: 'done', entries: { length: 4 } })
@@ -430,6 +443,14 @@ describe('what an attack found', () => {
   })
 })
 
+/** A childcare subsidy that waits for the head. */
+async function forChild(child: object): Promise<string> {
+  const id = await at.station.open('service.childcare-subsidy', forAllowance(child), village)
+  await at.window.take(id, 'accept')
+  await at.health.take(id, 'examine', { fits: true })
+  return id
+}
+
 describe('a slip of the pen', () => {
   const slip = (where: string, mended: string) => ({ slip: where, mended, reason: '与身份证核对' })
 
@@ -472,6 +493,20 @@ describe('a slip of the pen', () => {
     expect(await closed()).toEqual(before)
   })
 
+  test('is no shuffling of a day’s digits', async () => {
+    const answers = { applicant: person('普二'), deceased: person('普阿奶'), diedOn: '2026-01-12', delivery: 'ELECTRONIC' }
+    const id = await at.station.open('service.death-certificate', answers, village)
+    expect(await at.window.refused(id, 'mend', slip('diedOn', '2012-09-26'))).toContain('mended')
+    await at.window.take(id, 'mend', slip('diedOn', '2026-01-21'))
+  })
+
+  test('does not have one child paid for twice', async () => {
+    const child = { childName: '岩小龙', childBorn: '2026-01-12' }
+    const [first, second] = [await forChild(child), await forChild(child)]
+    await at.healthHead.take(first, 'grant', { amount: 360_000 })
+    expect(await at.healthHead.refused(second, 'mend', slip('childBorn', '2026-01-13'))).toContain('slip')
+  })
+
   test('does not make the certificate of one twin that of the other', async () => {
     const birth = { applicant: person('刀玉', '19900102'), childBorn: today(), childSex: 'MALE', delivery: 'ELECTRONIC' }
     const ids = []
@@ -497,6 +532,9 @@ test('a child who died before it had a number is certified by its name and birth
   const id = (await read(at.window, life)).parts?.[0]?.id ?? ''
   await decide(id, at.window, at.chief)
   expect(await lastPaper(at.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*去世日期/s)
+  const subsidy = await forChild({ childName: infant.childName, childBorn: infant.childBorn })
+  expect(await at.healthHead.refused(subsidy, 'grant', { amount: 360_000 })).toContain('身后事')
+  expect(await refused('life.death', { parts: ['funeral-grant'], account })).toMatch(/infant|deceased/)
 })
 
 describe('one thing in life', () => {
@@ -556,6 +594,8 @@ describe('one thing in life', () => {
     await decide(first, at.health, at.healthHead)
     const next = (await begun(id)).parts?.find((part) => part.id !== first)
     expect((await own(next?.id ?? '')).entries[0]?.answers).toMatchObject({ childName: '李小荷' })
+    // Item by item it does not become another name.
+    expect(await at.window.refused(next?.id ?? '', 'mend', { slip: 'childName', mended: '王小荷', reason: '随母姓' })).toContain('mended')
   })
 
   test('whoever stood aside in it does so in its parts', async () => {
