@@ -75,9 +75,9 @@ function inWords(others: readonly Other[]): Sentence {
       en: 'Nobody else holds such a post now: ask the superior organisation to give one to another person.',
     }
   }
-  const few = others.slice(0, 3)
+  const named = others.slice(0, 3)
   return {
-    zh: `可以办理的是${few.map(({ name, organisationName, role }) => `${name}（${organisationName}${role.zh}）`).join('、')}。`,
-    en: `It is up to ${few.map(({ name, organisationName, role }) => `${name} (${role.en}, ${organisationName})`).join(', ')}.`,
+    zh: `可以办理的是${named.map(({ name, organisationName, role }) => `${name}（${organisationName}${role.zh}）`).join('、')}。`,
+    en: `It is up to ${named.map(({ name, organisationName, role }) => `${name} (${role.en}, ${organisationName})`).join(', ')}.`,
   }
 }
