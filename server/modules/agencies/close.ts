@@ -7,11 +7,13 @@ import { agencyId } from './seed.ts'
 
 type Input = BodyOf<typeof contract.closeAgency>
 
+/** The discipline office of its county: no other may read what is confided to it, and it takes over nobody's work. */
+const confidedIn = ({ county }: Node) => agencyId(`${county}000000`, 'DISCIPLINE')
+
 /** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE */
 async function refuseClosing(ctx: Context, node: Node): Promise<void> {
   if (ctx.post.node.id === node.id) throw cannot('ASK_SUPERIOR', '撤销本机构，请由上级机构办理。', 'The agency above closes this one.')
-  // Its cases are confided to it, and no other office may read them.
-  if (node.id === agencyId(`${node.county}000000`, 'DISCIPLINE'))
+  if (node.id === confidedIn(node))
     throw cannot(
       'KIND_NOT_APPLICABLE',
       '纪委监委信访室的办件不能交给别的机构，不能撤销。',
@@ -32,7 +34,8 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
   await refuseClosing(ctx, node)
   const next = await ctx.find(sql<Pick<Node, 'id' | 'name' | 'path'>>`
     select id, name, path from agencies.agency
-    where id = ${input.successorId} and id <> ${id} and closed_on is null and (id = ${parentId} or (parent_id = ${parentId} and kind = ${kind}))`)
+    where id = ${input.successorId} and id not in (${id}, ${confidedIn(node)}) and closed_on is null
+      and (id = ${parentId} or (parent_id = ${parentId} and kind = ${kind}))`)
   if (next === undefined)
     throw wrong(
       'INVALID',

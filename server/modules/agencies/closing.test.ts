@@ -63,7 +63,8 @@ test('nobody closes their own agency, one with others below it or the discipline
     expect(await refusal(at.mayor, id, agencyId(county))).toBe('KIND_NOT_APPLICABLE')
   for (const id of [agencyId(merged), agencyId(county), randomUUID()])
     expect(await refusal(at.chief, agencyId(merged), id)).toBe('body.successorId')
-  expect(await refusal(at.mayor, agencyId(county, 'WATER'), agencyId(town))).toBe('body.successorId')
+  for (const id of [agencyId(town), agencyId(county, 'DISCIPLINE')])
+    expect(await refusal(at.mayor, agencyId(county, 'WATER'), id)).toBe('body.successorId')
 })
 
 test('the station of the other village goes on with mandates and cases; bookings are called off, and posts end', async () => {

@@ -23,8 +23,16 @@ const renewKey = () =>
     },
   })
 
+/** The department's system that calls. Whoever was shown its key must head the agency today. @throws DomainError KEY_REFUSED, NOT_ALLOWED */
+async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>): Promise<Partner> {
+  const partner = await partnerOf(ctx, undefined, 'DEPARTMENT')
+  const posts = partner.keyedBy === null ? undefined : await identity.posts(ctx, partner.keyedBy)
+  if (posts?.some(({ role, node }) => node.id === partner.agencyId && holds(role, 'decide:case', true)) === false) throw renewKey()
+  return partner
+}
+
 /**
- * The work sees this one case, and the applicant sees that the system looked. Whoever was shown the key must head the agency today.
+ * The work sees this one case, and the applicant sees that the system looked.
  * @throws DomainError KEY_REFUSED, NOT_ALLOWED, NOT_FOUND
  */
 export async function withGivenCase<T>(
@@ -34,9 +42,7 @@ export async function withGivenCase<T>(
   does: 'read' | 'move',
   work: (part: Context, whole: Whole, partner: Partner) => Promise<T>,
 ): Promise<T> {
-  const partner = await partnerOf(ctx, undefined, 'DEPARTMENT')
-  const posts = partner.keyedBy === null ? undefined : await keys.identity.posts(ctx, partner.keyedBy)
-  if (posts?.some(({ role, node }) => node.id === partner.agencyId && holds(role, 'decide:case', true)) === false) throw renewKey()
+  const partner = await systemOf(ctx, keys)
   return ctx.as({ ...inNameOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
     const which = sql`k.id = ${caseId} and ${itsKind} = 'service'
       and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${partner.agencyId} and ${isTaken})`
@@ -47,8 +53,12 @@ export async function withGivenCase<T>(
   })
 }
 
-export async function listGivenCases(ctx: Context, { cursor, limit }: QueryOf<typeof contract.listGivenCases>) {
-  const { agencyId } = await partnerOf(ctx, undefined, 'DEPARTMENT')
+export async function listGivenCases(
+  ctx: Context,
+  services: Pick<Services, 'identity'>,
+  { cursor, limit }: QueryOf<typeof contract.listGivenCases>,
+) {
+  const { agencyId } = await systemOf(ctx, services)
   if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listGivenCases>['items'][number] & { key: string }>`
     select distinct k.id, k.number, k.procedure, k.state, k.entries, k.id::text as key

@@ -29,7 +29,7 @@ export const routes = (services: Services): Handled[] => [
   handle(contract.moveGiven, (ctx, { params: { caseId, entryId }, body }) =>
     done(withGiven(ctx, services, caseId, 'move', (part, whole, partner) => moveGiven(part, services, whole, partner, entryId, body))),
   ),
-  handle(contract.listGivenCases, (ctx, { query }) => listGivenCases(ctx, query)),
+  handle(contract.listGivenCases, (ctx, { query }) => listGivenCases(ctx, services, query)),
   handle(contract.getGivenCase, (ctx, { params }) => withGivenCase(ctx, services, params.caseId, 'read', getGivenCase)),
   handle(contract.getGivenCaseFile, (ctx, { params: { caseId, fileId }, answer }) =>
     withGivenCase(ctx, services, caseId, 'read', async (part, whole) => {

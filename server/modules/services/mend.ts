@@ -11,6 +11,13 @@ const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.an
 
 const textOf = (answer: unknown): string => (isPerson(answer) ? answer.name : typeof answer === 'string' ? answer : '')
 
+/** Ten trees and a thousand differ by two characters. */
+const numeralsIn = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .match(/[\d.〇零一二两三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟]+/g)
+    ?.join() ?? ''
+
 /** Does one become the other by so many slips: a character that is wrong, missing or too much, or two neighbours that changed places? */
 function isWithin(one: readonly string[], other: readonly string[], most: number): boolean {
   const at = one.findIndex((character, n) => character !== other[n])
@@ -29,6 +36,12 @@ export async function mendedIn(ctx: Context, whole: Whole, step: string, said: A
   if (field === undefined || before === undefined)
     throw amiss('slip', '申请里没有填这一项，请另选。', 'The application does not answer this; choose another.')
   if (text === textOf(before)) throw amiss('mended', '和现在写的一样，请写正确的写法。', 'It reads so already; write what is right.')
+  if (field.type === 'text' && key !== 'childName' && numeralsIn(text) !== numeralsIn(textOf(before)))
+    throw amiss(
+      'mended',
+      '数目不能当笔误改。数目错了，请申请人补正或重新申请。',
+      'A number is no slip of the pen; the applicant corrects it, or applies anew.',
+    )
   const now = { [key]: isPerson(before) ? { ...before, name: text } : text }
   const fault = amissIn(key, field, { ...life.answers, ...now }, field.lies === 'back' ? { today: dayOf(ctx.now) } : {})
   if (fault !== undefined) throw amiss('mended', fault.zh, fault.en)

@@ -265,6 +265,7 @@ test('a department’s own system, down when the case came, finds it afterwards,
     ctx.query(sql`update platform.post set from_day = '2026-01-01', until_day = '2026-02-01' where id = ${gone.person.postId}`),
   )
   for (const { secret: key } of unfit) {
+    expect((await place.stranger.refusal(partners.listGivenCases, { secret: key })).code).toBe('NOT_ALLOWED')
     expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('NOT_ALLOWED')
     expect((await place.stranger.refusal(partners.getGivenCase, { ...asked, secret: key })).code).toBe('NOT_ALLOWED')
   }
@@ -498,6 +499,14 @@ describe('a slip of the pen', () => {
     const id = await at.station.open('service.death-certificate', answers, village)
     expect(await at.window.refused(id, 'mend', slip('diedOn', '2012-09-26'))).toContain('mended')
     await at.window.take(id, 'mend', slip('diedOn', '2026-01-21'))
+  })
+
+  test('changes no quantity', async () => {
+    const answers = { applicant: person('普三'), site: '后山', timber: '云南松10棵，衫木三棵', delivery: 'ELECTRONIC' }
+    const id = await at.station.open('service.felling-permit', answers, village)
+    for (const more of ['云南松1000棵，衫木三棵', '云南松10棵，衫木三十棵'])
+      expect(await at.window.refused(id, 'mend', slip('timber', more))).toContain('mended')
+    await at.window.take(id, 'mend', slip('timber', '云南松10棵，杉木三棵'))
   })
 
   test('does not have one child paid for twice', async () => {
