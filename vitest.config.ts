@@ -19,7 +19,25 @@ const gates = [
   'web/shared/{styles,i18n/words}.test.ts',
 ]
 
-/** `gates` and `pure` need nothing, `server` a PostgreSQL, `e2e` a PostgreSQL and a browser; each brings its own. */
+/** What the issues ask to see from end to end, and the weight of the first visit. Everything else in a browser is `pages` (docs/adr/0033). */
+const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,bundle}.test.ts']
+
+const inBrowser = {
+  globalSetup: [postgres, './web/e2e/demo.setup.ts'],
+  setupFiles: [clock],
+  testTimeout: 120_000,
+  hookTimeout: 180_000,
+  expect: patient,
+  // A list that should be empty is printed with what it holds.
+  chaiConfig: { truncateThreshold: 0 },
+  // A story that failed is told once more on CI, where a machine may stand still for a moment; what is wrong fails twice.
+  retry: process.env['CI'] === 'true' ? 1 : 0,
+  isolate,
+  maxWorkers,
+  sequence: { groupOrder: 1 },
+}
+
+/** `gates` and `pure` need nothing, `server` a PostgreSQL, `stories` and `pages` a PostgreSQL and a browser; each brings its own. */
 export default defineConfig({
   test: {
     projects: [
@@ -57,25 +75,8 @@ export default defineConfig({
           maxWorkers,
         },
       },
-      {
-        test: {
-          name: 'e2e',
-          include: ['web/e2e/**/*.test.ts'],
-          exclude: outside,
-          globalSetup: [postgres, './web/e2e/demo.setup.ts'],
-          setupFiles: [clock],
-          testTimeout: 120_000,
-          hookTimeout: 180_000,
-          expect: patient,
-          // A list that should be empty is printed with what it holds.
-          chaiConfig: { truncateThreshold: 0 },
-          // A story that failed is told once more on CI, where a machine may stand still for a moment; what is wrong fails twice.
-          retry: process.env['CI'] === 'true' ? 1 : 0,
-          isolate,
-          maxWorkers,
-          sequence: { groupOrder: 1 },
-        },
-      },
+      { test: { name: 'stories', include: stories, ...inBrowser } },
+      { test: { name: 'pages', include: ['web/e2e/**/*.test.ts'], exclude: [...outside, ...stories], ...inBrowser } },
     ],
   },
 })

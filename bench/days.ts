@@ -40,7 +40,7 @@ for (const [name, moment] of days.filter(([title]) => title.includes(values.only
   console.log(`\n== ${name}: ${day} ==`)
   const { status } = spawnSync(
     process.execPath,
-    ['node_modules/vitest/vitest.mjs', 'run', '--project', 'e2e', '--reporter=dot', ...positionals],
+    ['node_modules/vitest/vitest.mjs', 'run', '--project', 'stories', '--project', 'pages', '--reporter=dot', ...positionals],
     { cwd: home, stdio: 'inherit', env: { ...process.env, CLOCK: moment.toISOString() } },
   )
   if (status !== 0) red.push(`${name}: ${day}`)

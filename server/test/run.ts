@@ -1,5 +1,6 @@
 /**
- * `npm test`: every gate, then every test, and one line with the sum. A gate counts as one test.
+ * `npm test`: every gate, every test without a browser, the stories in one, and one line with the sum. A gate counts as one test.
+ * `--pages`: all other tests in a browser, and nothing else. `--all`: both.
  * `--static`: only the gates, with those tests that need no database. `--integration`: only the tests of the server (for a second PostgreSQL, TEST_DATABASE_URL).
  */
 import { spawn } from 'node:child_process'
@@ -45,12 +46,22 @@ const Report = z.object({
   ),
 })
 
-const mode = process.argv[2]
+/** The projects of vitest.config.ts that each mode runs, and whether the gates run too. */
+const modes: Record<string, { projects: string[]; hasGates: boolean }> = {
+  '': { projects: ['gates', 'pure', 'server', 'stories'], hasGates: true },
+  '--all': { projects: ['gates', 'pure', 'server', 'stories', 'pages'], hasGates: true },
+  '--static': { projects: ['gates'], hasGates: true },
+  '--pages': { projects: ['pages'], hasGates: false },
+  '--integration': { projects: ['server'], hasGates: false },
+}
+
+const mode = modes[process.argv[2] ?? '']
+if (mode === undefined) throw new Error(`${process.argv[2]}: 只能是 / must be one of${Object.keys(modes).join(' ')}`)
 const tally: Tally = { passed: 0, failed: [], skipped: 0 }
 // Side by side: while the tests put up their databases and pages, a processor has time for the gates.
 const told = await Promise.all([
-  ...(mode === '--integration' ? [] : gates.map((gate) => runGate(...gate))),
-  runTests(mode === '--integration' ? ['--project', 'server'] : mode === '--static' ? ['--project', 'gates'] : []),
+  ...(mode.hasGates ? gates.map((gate) => runGate(...gate)) : []),
+  runTests(mode.projects.flatMap((name) => ['--project', name])),
 ])
 for (const each of told) add(tally, each)
 const skipped = tally.skipped === 0 ? '' : `, ${tally.skipped} skipped`
