@@ -3,7 +3,7 @@ import { itsKind, move, present, readWhole, refuse, refuseAmiss, type Whole } fr
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/partners'
 import { holds } from '#contract/roles'
-import { type Context, DomainError, inNameOf, isId, pageOf, type Services, sql, wrongCursor } from '#platform'
+import { cannot, type Context, DomainError, inNameOf, isId, pageOf, type Services, sql, wrongCursor } from '#platform'
 import { filesIn, list } from '#procedures'
 import { dayOf } from '#rules'
 import { type Partner, partnerOf } from './partners.ts'
@@ -16,12 +16,7 @@ const sidesOf = ({ agencyId }: Partner, { offices }: Whole) => [...offices].flat
 export const isTaken = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
 
 const renewKey = () =>
-  new DomainError('NOT_ALLOWED', {
-    sentence: {
-      zh: '请本单位现任负责人换一个新密钥，再办理办件。',
-      en: 'For cases, have the key renewed by a present head of this agency.',
-    },
-  })
+  cannot('NOT_ALLOWED', '请本单位现任负责人换一个新密钥，再办理办件。', 'For cases, have the key renewed by a present head of this agency.')
 
 /** The department's system that calls. Whoever was shown its key must head the agency today. @throws DomainError KEY_REFUSED, NOT_ALLOWED */
 async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>): Promise<Partner> {

@@ -22,11 +22,14 @@ export function Resident() {
     <>
       <Rows
         label={t('mobile.services.mine')}
-        rows={open.map(({ id, words, name, stateWords, said }) => ({
-          href: `/cases/${id}`,
-          name: say(words),
-          note: [name, ...[dayIn(said) ?? []].flat().map((day) => showDay(day, language)), say(stateWords)].filter(Boolean).join(' · '),
-        }))}
+        rows={open.map(({ id, words, name, stateWords, said }) => {
+          const day = dayIn(said)
+          return {
+            href: `/cases/${id}`,
+            name: say(words),
+            note: [name, day && showDay(day, language), say(stateWords)].filter(Boolean).join(' · '),
+          }
+        })}
       />
       <section aria-labelledby="offered">
         <h2 id="offered">{t('mobile.services.all')}</h2>
