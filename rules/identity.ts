@@ -7,8 +7,11 @@ import type { Sentence } from './rule.ts'
 
 export type IdentityVerdict = { ok: true } | { ok: false; reason: Sentence }
 
-/** 530000********0002: the first six and the last four stay. */
-export const maskIdentity = (number: string): string => (number === '' ? '' : `${number.slice(0, 6)}********${number.slice(-4)}`)
+/**
+ * 530000***********2: region and check character stay. The usual mask keeps the last four, and so hides only the birthday, which stands beside it
+ * in every record; and those four are what a new device is asked for.
+ */
+export const maskIdentity = (number: string): string => (number === '' ? '' : `${number.slice(0, 6)}***********${number.slice(-1)}`)
 /** 138****0001. */
 export const maskPhone = (phone: string | null): string =>
   phone === null || phone === '' ? '' : `${phone.slice(0, 3)}****${phone.slice(-4)}`

@@ -55,7 +55,7 @@ describe('members', () => {
       expect(number).toMatch(/^5300001900/)
       expect(bornOn > '1930').toBe(true)
       expect(secrets.lookup('identity', number).equals(hash)).toBe(true)
-      expect(masked).toBe(`530000********${number.slice(-4)}`)
+      expect(masked).toBe(`530000***********${number.slice(-1)}`)
     }
     expect(await rows(sql`select identity_hash from members.member group by 1 having count(*) > 1`)).toEqual([])
     expect(await rows(sql`select phone_hash from members.member group by 1 having count(*) > 1`)).toEqual([])

@@ -125,7 +125,8 @@ describe('registering', () => {
     const id = await register(body)
     const member = await secretary.call(getMember, { params: within('甲村党支部', id) })
     expect(member).toMatchObject({ name: '白云芬', organisationName: '甲村党支部', phoneMasked: '199****0002', counts: true, version: 1 })
-    expect(member.identityMasked).toBe(`530000********${body.identityNumber.slice(-4)}`)
+    // With the birthday beside it, the usual mask would give away the whole number.
+    expect(member.identityMasked).toBe(`530000***********${body.identityNumber.slice(-1)}`)
     expect(JSON.stringify(member)).not.toContain(body.identityNumber)
     expect(await totals('甲村党支部', secretary)).toEqual({ total: before.total + 1, full: before.full + 1, counts: before.counts + 1 })
     const { sealed } = await place.inside((ctx) =>

@@ -34,13 +34,11 @@ export async function memberWith(ctx: Context, secrets: Secrets, branch: Node, n
 }
 
 /** Members who left this number and have no account yet, wherever they belong: for whoever proves that the number is theirs. */
-export const membersWithNumber = (
-  ctx: Context,
-  secrets: Secrets,
-  phone: string,
-): Promise<{ id: string; name: string; organisationId: string; idEnd: string }[]> =>
-  ctx.query(sql<{ id: string; name: string; organisationId: string; idEnd: string }>`
-    select id, name, organisation_id, id_end from members.with_number(${secrets.lookups('phone', phone)}::bytea[])`)
+export async function membersWithNumber(ctx: Context, secrets: Secrets, phone: string) {
+  const rows = await ctx.query(sql<{ id: string; name: string; organisationId: string; identitySealed: Buffer }>`
+    select id, name, organisation_id, identity_sealed from members.with_number(${secrets.lookups('phone', phone)}::bytea[])`)
+  return rows.map(({ identitySealed, ...member }) => ({ ...member, idEnd: secrets.open(identitySealed).slice(-4) }))
+}
 
 /** Members inside the scope with this name, whichever dots stand in it, once for each county that has kept them: to ask what was done with their records, never for a list. */
 export const membersCalled = (ctx: Context, scope: Scope, name: string): Promise<{ id: string; county: string }[]> =>

@@ -114,9 +114,6 @@ export function numberAmiss(number: string): Sentence | undefined {
   return verdict.ok ? undefined : verdict.reason
 }
 
-/** 530000***********2, for a sheet that is carried away: what the usual mask hides is the birthday, which stands beside it there. */
-export const maskBesideBirthday = (number: string): string => `${number.slice(0, 6)}${'*'.repeat(11)}${number.slice(-1)}`
-
 /** In words, numbers masked. */
 export function shown(item: NationalItem, value: string): Sentence {
   const codes = coded[item]

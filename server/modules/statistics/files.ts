@@ -5,8 +5,8 @@ import { nameDots, writeMember } from '#members'
 import { findNode } from '#organisations'
 import { cannot, type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
 import { narrow } from '#procedures'
-import { maskPhone } from '#rules'
-import { maskBesideBirthday, namesOf, numberAmiss, type SheetRow, type Values } from './cells.ts'
+import { maskIdentity, maskPhone } from '#rules'
+import { namesOf, numberAmiss, type SheetRow, type Values } from './cells.ts'
 
 export interface Branch extends Pick<Node, 'id' | 'path' | 'county' | 'name'> {
   /** On its seal, with its place, and for every day. */
@@ -73,7 +73,7 @@ export interface Match {
 
 export function matcher(files: readonly MemberFile[]): (row: SheetRow) => Match {
   const byNumber = Map.groupBy(files, ({ values }) => values.identityNumber)
-  const byMask = Map.groupBy(files, ({ values }) => `${maskBesideBirthday(values.identityNumber)} ${values.name}`)
+  const byMask = Map.groupBy(files, ({ values }) => `${maskIdentity(values.identityNumber)} ${values.name}`)
   const byLikeness = Map.groupBy(files, ({ values }) => likenessOf(values))
   return ({ values }) => {
     const { identityNumber = '', name } = values
@@ -87,8 +87,7 @@ export function matcher(files: readonly MemberFile[]): (row: SheetRow) => Match 
 function isSame(file: MemberFile, item: NationalItem, there: string): boolean {
   const here = file.values[item]
   if (item === 'branch') return isCalled(file.branch, there)
-  if (item === 'identityNumber' || item === 'phone')
-    return there === here || there === (item === 'phone' ? maskPhone : maskBesideBirthday)(here)
+  if (item === 'identityNumber' || item === 'phone') return there === here || there === (item === 'phone' ? maskPhone : maskIdentity)(here)
   if (item === 'isLost' || item === 'isAway') return here === (there || 'no')
   return narrow(here.replaceAll(dots, '·')) === narrow(there.replaceAll(dots, '·'))
 }

@@ -168,7 +168,7 @@ test('what differs is listed item by item, follows the records, and two of one n
   expect(await differences(committee, '甲镇党委')).toEqual({
     said: [
       'DIFFERS 白云芬 普通高中|大学专科|true 正式党员|预备党员|false',
-      expect.stringMatching(/^DIFFERS 岩温 530000\*{8}\w{4}\|5.30000E\+17\|false$/),
+      expect.stringMatching(/^DIFFERS 岩温 530000\*{11}\w\|5.30000E\+17\|false$/),
       'ONLY_HERE 李明',
       'ONLY_THERE 李明',
       'ONLY_THERE 陈新',

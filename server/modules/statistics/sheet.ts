@@ -4,8 +4,8 @@ import { type NationalItem, nationalItems, type putRosterSheet } from '#contract
 import type { BodyOf, Operation, ReturnsOf } from '#contract/operation'
 import { agreedIfLarge, type Column, excel, fileName, workbook } from '#papers'
 import { cannot, type Context, DomainError, mustAgree, type Node, type Sentence, type Services } from '#platform'
-import { dayOf } from '#rules'
-import { days, maskBesideBirthday, namesOf, numberAmiss, readSheet, type SheetRow, shown, type Values } from './cells.ts'
+import { dayOf, maskIdentity } from '#rules'
+import { days, namesOf, numberAmiss, readSheet, type SheetRow, shown, type Values } from './cells.ts'
 import {
   type Branch,
   branchOf,
@@ -32,7 +32,7 @@ const columnsOf = (isFull: boolean) =>
     value({ values: { [item]: value } }) {
       if (value === '') return null
       if (days.has(item)) return new Date(`${value}T00:00:00Z`)
-      if (item === 'identityNumber') return isFull ? value : maskBesideBirthday(value)
+      if (item === 'identityNumber') return isFull ? value : maskIdentity(value)
       return isFull && item === 'phone' ? value : shown(item, value).zh
     },
   }))

@@ -1,0 +1,12 @@
+-- The old mask hid the birthday alone, which stands in the next column.
+update members.member set identity_masked = left(identity_masked, 6) || '***********' || right(identity_masked, 1) where identity_masked <> '';
+
+drop function members.with_number(bytea[]);
+create function members.with_number(hashes bytea[]) returns table (id uuid, name text, organisation_id uuid, identity_sealed bytea)
+language sql stable security definer set search_path = pg_catalog as $$
+  select m.id, m.name, m.organisation_id, m.identity_sealed from members.member m
+  where m.phone_hash = any (hashes) and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
+    and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)
+$$;
+comment on function members.with_number is 'Members who left this number and have no account yet. Which of several has the telephone is told by the end of the identity number.';
+comment on column members.member.identity_masked is 'Region and check character of the identity number; the rest is sealed.';
