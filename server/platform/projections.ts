@@ -70,13 +70,14 @@ const prefixesOf = ({ listens }: Projection) => listens.filter((type) => type.en
  * Those of the projections that have something to read. Asked first, since only a question costs no transaction number and no lock; and for
  * all at once, since a question costs more than its answer. In order and not by `exists`: to the planner the first event after the cursor is
  * as likely anywhere, and it would look for it from the beginning of the table.
+ * @param evenHeld also what an open transaction still holds back
  */
-const withNews = (names: readonly string[]) => sql<{ name: string }>`
+const withNews = (names: readonly string[], evenHeld = false) => sql<{ name: string }>`
   select n.name from unnest(${names}::text[]) as n (name) left join platform.projection p on p.name = n.name
   where (
     select true from platform.event e
     where (e.transaction, e.position) > (coalesce(p.transaction, '0'), coalesce(p.position, 0))
-      and e.transaction < pg_snapshot_xmin(pg_current_snapshot())
+      ${evenHeld ? sql`` : sql`and e.transaction < pg_snapshot_xmin(pg_current_snapshot())`}
     order by e.transaction, e.position limit 1)`
 
 /**
@@ -102,6 +103,9 @@ function passOver(projections: readonly Projection[]) {
       where l.name = own.name and (e.transaction, e.position) > (own.transaction, own.position))
     returning p.name`
 }
+
+const among = <T extends { name: string }>(all: readonly T[], rows: readonly { name: string }[]): T[] =>
+  all.filter((one) => rows.some(({ name }) => name === one.name))
 
 /** What a step did. */
 interface Step {
@@ -159,16 +163,15 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
   let until = Date.now() + 60_000
   const ask = <T>(query: RawBuilder<T>) => transact(pool, (ctx) => ctx.get(query), { reads: true })
   const { last } = await ask(sql<{ last: string }>`select coalesce(max(transaction), '0')::text as last from platform.event`)
+  const names = projections.map(({ name }) => name)
   for (;;) {
+    const behind = among(projections, await transact(pool, (ctx) => ctx.query(withNews(names, true)), { reads: true }))
+    if (behind.length === 0) return
     // What stood committed at the call is read together, not in such parts as strangers' transactions let through.
     const { held } = await ask(sql<{ held: boolean }>`select ${last}::xid8 >= pg_snapshot_xmin(pg_current_snapshot()) as held`)
-    let moved = false
-    let late = held
-    for (const projection of held ? [] : projections) {
-      if ((await step(pool, projection)).seen > 0) moved = true
-      else if ((await lag(pool, projection.name)) > 0) late = true
-    }
-    if (!moved && !late) return
+    const passed = held ? [] : among(behind, await transact(pool, (ctx) => ctx.query(passOver(behind))))
+    let moved = passed.length > 0
+    for (const projection of held ? [] : behind) if (!passed.includes(projection) && (await step(pool, projection)).seen > 0) moved = true
     if (moved) until = Date.now() + 60_000
     else await pause(10)
     if (Date.now() > until) throw new Error('an open transaction holds the projections back')
@@ -253,10 +256,9 @@ export function runProjections(pool: Pool, projections: readonly Projection[], l
   }, 5000)
   /** @returns whether any had news */
   const wake = async (idle: readonly Keeper[]) => {
-    const named = (rows: readonly { name: string }[]) => idle.filter((keeper) => rows.some(({ name }) => name === keeper.name))
-    const news = named(await transact(pool, (ctx) => ctx.query(withNews(idle.map(({ name }) => name))), { reads: true }))
+    const news = among(idle, await transact(pool, (ctx) => ctx.query(withNews(idle.map(({ name }) => name))), { reads: true }))
     if (news.length === 0) return false
-    const passed = named(await transact(pool, (ctx) => ctx.query(passOver(news.map(({ projection }) => projection)))))
+    const passed = among(news, await transact(pool, (ctx) => ctx.query(passOver(news.map(({ projection }) => projection)))))
     for (const keeper of news) if (!passed.includes(keeper)) keeper.wake()
     return true
   }
