@@ -3,7 +3,6 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { addDays, addMonths, addYears, dayOf, daysFrom, isDay } from './dates.ts'
 import { probationEnds, probationExtendedUntil, remindOn, removalFrom, suspensionFrom, talkBy, targetFrom } from './deadlines.ts'
-import { correctionNoticeBy, decisionBy } from './licence.ts'
 
 const at = '532530'
 
@@ -63,36 +62,6 @@ test('a term of office is called to mind six months before its end', () => {
   expect(remindOn('2029-05-20', { on: '2028-11-20', at })).toMatchObject({
     day: '2028-11-20',
     sentence: { zh: '任期至2029年5月20日届满，提前6个月、从2028年11月20日起提醒换届。《中国共产党支部工作条例（试行）》' },
-  })
-})
-
-describe('the clock of a licence', () => {
-  test('silence for five working days is acceptance on the day of receipt', () => {
-    expect(correctionNoticeBy('2026-03-02', at)).toMatchObject({
-      day: '2026-03-09',
-      elseAcceptedOn: '2026-03-02',
-      sentence: {
-        zh: '2026-03-02收到材料，5个工作日内一次告知补正，最迟2026-03-09；逾期不告知的，自2026-03-02起即为受理。《行政许可法》',
-      },
-    })
-  })
-
-  test('the decision is due after twenty working days', () => {
-    expect(decisionBy('2026-03-02', at)).toMatchObject({
-      day: '2026-03-30',
-      sentence: { zh: '2026-03-02受理，20个工作日内作出决定，最迟2026-03-30。《行政许可法》第四十二条' },
-    })
-  })
-
-  test('holidays do not count and make-up Saturdays do', () => {
-    // 2025: 1–8 October are holidays, Saturday 11 October is worked.
-    expect(correctionNoticeBy('2025-09-30', at).day).toBe('2025-10-14')
-  })
-
-  test('a year whose holidays are not published yet is counted by weekends, and the sentence says so', () => {
-    const { day, sentence } = decisionBy('2035-03-01', at)
-    expect(day).toBe('2035-03-29')
-    expect(sentence.zh).toContain('2035年节假日安排尚未公布，按周末推算')
   })
 })
 

@@ -12,7 +12,6 @@ import { type Circumstances, dutiesOf, type OnRecord } from './duties.ts'
 import { cheapestWay, wayInWords } from './dutiesWay.ts'
 import * as election from './election.vectors.ts'
 import { checkIdentityNumber, isCreditCode } from './identity.ts'
-import { correctionNoticeBy, decisionBy } from './licence.ts'
 import { admissionQuorum, committeeQuorum, electionQuorum, meetingQuorum, resolution } from './quorum.ts'
 import { firstDayOf, standingVectors } from './standing.vectors.ts'
 import { ageVectors, bandOf, yearInWords, yearVectors } from './statistics.vectors.ts'
@@ -89,11 +88,6 @@ test.each(admissionDays)('admission: %s from %s is %s', (what, from, day) => {
 
 test.each(admissionVotes)('admission: of six %i are there, %i agree and %i have written: %s', (present, agree, written, passed) => {
   expect(admissionVote(present, agree, written)).toEqual(passed)
-})
-
-test('the clock of a licence', () => {
-  const notice = correctionNoticeBy('2026-03-02', at)
-  expect([notice.day, notice.elseAcceptedOn, decisionBy('2026-03-02', at).day]).toEqual(['2026-03-09', '2026-03-02', '2026-03-30'])
 })
 
 test('identity numbers of nobody', () => {

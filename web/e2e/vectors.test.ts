@@ -31,6 +31,7 @@ const runner = `
 const entry = `
   import { ran } from 'vitest'
   import ${JSON.stringify(here('../../rules/vectors.test.ts'))}
+  import ${JSON.stringify(here('../../procedures/vectors.test.ts'))}
   import { dutiesOf } from ${JSON.stringify(here('../../rules/index.ts'))}
   globalThis.ran = ran
   globalThis.dutiesOf = dutiesOf`

@@ -174,7 +174,8 @@ describe('registering', () => {
     })
     expect((await refuse('530628190002290025')).detail).toContain('1900-02-29')
     expect((await refuse('53062819000229002')).detail).toContain('17位')
-    await register(someone({ identityNumber: '530000190001010002', bornOn: '1990-01-01' }))
+    for (const identityNumber of ['530000190001010002', '530000190001010010'])
+      await register(someone({ identityNumber, bornOn: '1990-01-01' }))
   })
 
   test('a number registered in another county is refused, and it is not said to whom it belongs', async () => {

@@ -342,6 +342,9 @@ describe('on paper', () => {
 
 test('a branch is founded and counted, and after all these changes paths and counters agree with the tree', async () => {
   const newId = randomUUID()
+  // The last fails its check, as some real ones do: it is kept as the licence has it.
+  const codes = ['91350100M000100Y43', '91110000101623741K', '115300000000000020', '91350100M000100Y44']
+  const units = codes.map((creditCode, n) => ({ name: `第${n + 1}茶厂`, creditCode }))
   await decide('甲县委', '东镇党委', {
     kind: 'CREATE',
     newId,
@@ -350,16 +353,14 @@ test('a branch is founded and counted, and after all these changes paths and cou
     shortName: '茶厂联合党支部',
     organisationKind: 'JOINT_BRANCH',
     sector: 'PRIVATE',
-    units: [
-      { name: '茶厂', creditCode: null },
-      { name: '合作社', creditCode: null },
-    ],
+    units,
     contactName: '',
     contactPhone: '',
   })
   await inTree(async (ctx) => {
     expect(await get(ctx, await placeOf(ctx, newId), undefined)).toMatchObject({
       unitSituation: 'JOINT',
+      units,
       county: '532530',
       nameFull: '中共东镇茶厂联合党支部',
     })

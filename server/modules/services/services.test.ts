@@ -626,10 +626,16 @@ describe('one thing in life', () => {
 
 describe('as time passes', () => {
   let overdue = ''
+  let silent = ''
 
   test('a special link is not counted, and the clocks show their arithmetic', async () => {
     const { id } = await apply(allowance, forAllowance({ delivery: 'STATION' }))
+    silent = (await apply(allowance, forAllowance())).id
+    // The licence clock of the domain reference, on the server and on paper.
+    expect((await own(id)).waitsFor).toMatchObject([{ due: '2026-03-09' }])
+    expect(await lastPaper(at.window, id)).toContain('2026年3月9日')
     await at.window.take(id, 'accept')
+    expect(await lastPaper(at.window, id)).toContain('2026年3月30日')
     expect((await own(id)).clocks.map(({ due }) => due)).toEqual(['2026-03-16', '2026-03-30'])
     await goTo('2026-03-03')
     await at.civil.take(id, 'link', { link: 'SITE_VISIT', until: '2026-03-06' })
@@ -654,6 +660,11 @@ describe('as time passes', () => {
     await decide(kept.id, at.civil, at.civilHead, { amount: 5000 })
     await goTo('2026-03-27')
     expect([(await own(kept.id)).end, (await own(broken.id)).end]).toEqual(['done', 'withdrawn'])
+  })
+
+  test('without a word in five working days it is accepted as of the day it came', async () => {
+    expect((await own(silent)).clocks.map(({ due }) => due)).toEqual(['2026-03-16', '2026-03-30'])
+    expect(await lastPaper(at.window, silent)).toContain('2026年3月30日')
   })
 
   test('what is late stays late when its clock is stopped', async () => {

@@ -92,7 +92,9 @@ test('everybody stands in the band of their age on 31 December, also who was bor
   for (const { bornOn, year, band } of ageVectors) {
     const { figures } = await admin.call(getStatistics, { params: at('年龄', year) })
     const row = figures?.tables.flatMap(({ rows }) => rows).find(({ words }) => words.zh === band)
-    expect(await names('年龄', year, row?.cell ?? ''), `${bornOn} in ${year}`).toContain(bornOn)
+    const counted = await names('年龄', year, row?.cell ?? '')
+    expect(counted, `${bornOn} in ${year}`).toContain(bornOn)
+    expect(readPdf(await paper('年龄', year)).text).toContain(`${band}${counted.length}`)
   }
   expect(readPdf(await paper('年龄', 2025)).text).toMatch(/30岁及以下12-131至35岁10\+136至40岁110.*61岁及以上21\+1/)
 })
