@@ -47,7 +47,7 @@ export const narrow = (text: string): string => text.normalize('NFKC').replaceAl
 export function dayIn(text: string): string {
   const plain = narrow(text.replace(/[\sT]+\d\d?:\d\d(:\d\d(\.\d+)?)?$/, ''))
   // A day that is pasted into a column of text shows as Excel counts it.
-  if (/^[2-5]\d{4}(\.\d{1,10})?$/.test(plain))
+  if (/^[1-5]\d{4}(\.\d{1,10})?$/.test(plain))
     return new Date(Date.UTC(1899, 11, 30 + Math.floor(Number(plain)))).toISOString().slice(0, 10)
   const [, year, month = '', day = ''] =
     /^(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?$/.exec(plain) ?? /^(\d{4})(\d\d)(\d\d)$/.exec(plain) ?? []

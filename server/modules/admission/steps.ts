@@ -24,17 +24,22 @@ const opens: Consequences['opens'] = async (ctx, services, { organisation: branc
   const bornOn = person.identityNumber.replace(/^\d{6}(\d{4})(\d\d)(\d\d).*$/, '$1-$2-$3')
   mustBeAdult(bornOn, appliedOn, branch.county, 'body.answers.appliedOn')
   const [ethnicity, education, work] = [said(answers, 'ethnicity'), said(answers, 'education'), said(answers, 'work')]
-  const memberId = await enterApplicant(ctx, services, branch, { ...person, bornOn, ethnicity, education, work }).catch(
-    (error: unknown) => {
-      if (!(error instanceof DomainError) || error.code !== 'IDENTITY_NUMBER_TAKEN') throw error
-      throw wrong(
-        'IDENTITY_NUMBER_TAKEN',
-        'body.answers.person',
-        '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
-        'This identity number is on record, and a person applies in one branch only. If it is this branch, go on there; otherwise ask the committee to transfer them, with their papers.',
-      )
-    },
-  )
+  const memberId = await enterApplicant(ctx, services, branch, {
+    ...person,
+    bornOn,
+    ethnicity,
+    education,
+    work,
+    branchSince: appliedOn,
+  }).catch((error: unknown) => {
+    if (!(error instanceof DomainError) || error.code !== 'IDENTITY_NUMBER_TAKEN') throw error
+    throw wrong(
+      'IDENTITY_NUMBER_TAKEN',
+      'body.answers.person',
+      '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
+      'This identity number is on record, and a person applies in one branch only. If it is this branch, go on there; otherwise ask the committee to transfer them, with their papers.',
+    )
+  })
   return { candidate: { memberId, name: person.name.trim() }, dueOn: talkBy(appliedOn, branch.county).day }
 }
 
@@ -190,8 +195,8 @@ async function carryOut(ctx: Context, services: Services, whole: Whole, { step }
       ...(kind === 'MADE_FULL' && { approvedOn: said(life.answers, 'settledOn') }),
       paper: `发展党员审批意见 ${number}`,
     })
-  if (step === 'file') await setStage(ctx, county, memberId, 'ACTIVIST')
-  if (step === 'confirm') await setStage(ctx, county, memberId, 'DEVELOPMENT_TARGET')
+  if (step === 'file') await setStage(ctx, county, memberId, 'ACTIVIST', said(life.answers, 'activistOn'))
+  if (step === 'confirm') await setStage(ctx, county, memberId, 'DEVELOPMENT_TARGET', said(life.answers, 'targetOn'))
   if (step === 'approve') {
     await linkAccount(ctx, county, memberId)
     await change('ADMITTED', said(life.answers, 'admittedOn'))

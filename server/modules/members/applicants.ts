@@ -16,6 +16,8 @@ interface Applicant {
   ethnicity: string
   education: string
   work: string
+  /** The day of the application. */
+  branchSince: string
 }
 
 /** @returns the id of the new record @throws DomainError IDENTITY_NUMBER_TAKEN */

@@ -5,7 +5,7 @@ import { cannot, type Context, DomainError, type Node, type Services, sql } from
 import { addDays, dayOf } from '#rules'
 import { belongs, isHereSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
-import { noteChange } from './ledger.ts'
+import { noteChange, noteStage } from './ledger.ts'
 import { readStanding, type StandingNow as OnFile } from './now.ts'
 import { findPerson, isInFile, isMember, refuseOffices, settlePosts } from './standing.ts'
 import { recount } from './tallies.ts'
@@ -107,6 +107,7 @@ export async function changeStanding(
   if (gain < 0) refuseOffices(ctx, branch, person)
   const day = gain === 0 ? on : await countsFrom(ctx, county, memberId, on)
   await save(ctx, branch, memberId, after)
+  await noteStage(ctx, { county, memberId, on: day }, before.stage, after.stage)
   if (kind === 'ADMITTED') await wasHereBy(ctx, branch, memberId, day)
   else if (isInFile(after) !== isInFile(before))
     await belongs(ctx, county, memberId, isInFile(after) ? { organisationId: branch.id, groupId: null } : null, day)
@@ -149,7 +150,7 @@ async function wasHereBy(ctx: Context, { county, id }: Node, memberId: string, d
 }
 
 /**
- * How far somebody has come who is no member yet, or no more and applies again. The same again changes nothing.
+ * How far somebody has come who is no member yet, or no more and applies again, from the day on its paper. The same again changes nothing.
  * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE for a member
  */
 export async function setStage(
@@ -157,11 +158,13 @@ export async function setStage(
   county: string,
   memberId: string,
   stage: 'APPLICANT' | 'ACTIVIST' | 'DEVELOPMENT_TARGET',
+  on: string,
 ): Promise<void> {
   const before = await lock(ctx, county, memberId)
   if (hasMembership(before)) throw doesNotFit(before)
   if (before.stage === stage && isInFile(before)) return
   const branch = await branchOf(ctx, before)
   await save(ctx, branch, memberId, { ...before, stage, membership: 'NONE' })
+  await noteStage(ctx, { county, memberId, on }, before.stage, stage)
   if (!isInFile(before)) await belongs(ctx, county, memberId, { organisationId: branch.id, groupId: null }, dayOf(ctx.now))
 }

@@ -25,6 +25,20 @@ export async function noteChange(ctx: Context, change: Change): Promise<void> {
     values (${county}, ${memberId}, ${organisationId}, ${on}, ${kind}, ${gain}, ${otherId}, ${paper})`)
 }
 
+/** A stage before admission that somebody leaves stays on their record, so that a year counts them as they were at its end. */
+export async function noteStage(
+  ctx: Context,
+  { county, memberId, on }: Pick<Change, 'county' | 'memberId' | 'on'>,
+  was: string | undefined,
+  is: string,
+): Promise<void> {
+  if (was === is || !['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'].includes(was ?? '')) return
+  const left = JSON.stringify([{ stage: was, until: on }])
+  await ctx.query(
+    sql`update members.member set earlier_stages = earlier_stages || ${left}::jsonb where county = ${county} and id = ${memberId}`,
+  )
+}
+
 /** What was only entered or corrected, and makes a member more or fewer, is in the ledger too. @param was undefined: the record is new */
 export async function noteEntered(
   ctx: Context,

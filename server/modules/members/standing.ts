@@ -23,7 +23,7 @@ import { endSeats } from '#organisations'
 import { dayOf, maskPhone } from '#rules'
 import { belongs } from './affiliation.ts'
 import { checkDates } from './dates.ts'
-import { noteEntered } from './ledger.ts'
+import { noteEntered, noteStage } from './ledger.ts'
 import { recount } from './tallies.ts'
 
 type Standing = BodyOf<typeof putStanding>
@@ -82,6 +82,7 @@ export async function settle(ctx: Context, services: Services, branch: Node, mem
   const place = isInFile(standing) ? { organisationId: branch.id, groupId: before.groupId } : null
   await belongs(ctx, branch.county, memberId, place, dayOf(ctx.now))
   await settlePosts(ctx, services, branch, memberId, standing, person)
+  await noteStage(ctx, { county: branch.county, memberId, on: dayOf(ctx.now) }, before.stage, stage)
   await noteEntered(
     ctx,
     { county: branch.county, memberId, organisationId: branch.id, on: dayOf(ctx.now) },

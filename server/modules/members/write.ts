@@ -22,7 +22,7 @@ import {
 import { dayOf, maskPhone } from '#rules'
 import { belongs, isHereSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
-import { noteEntered } from './ledger.ts'
+import { noteEntered, noteStage } from './ledger.ts'
 import { checkedIdentity, sealPersonal } from './personal.ts'
 import {
   agreeOnPerson,
@@ -117,6 +117,7 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   if (before !== undefined && since !== null) await isHereSince(ctx, branch.county, memberId, branch.id, since)
   await settlePosts(ctx, services, branch, memberId, input, person)
   const came = since === null || before !== undefined ? today : since > (input.joinedOn ?? '') ? since : (input.joinedOn ?? since)
+  await noteStage(ctx, { county, memberId, on: today }, before?.stage, input.stage)
   await noteEntered(ctx, { county, memberId, organisationId: nodeId, on: came }, before && isMember(before), isMember(input))
   await recount(ctx, branch.county, branch.id, branch.path)
   ctx.emit({ type: `members.member.${before === undefined ? 'registered' : 'changed'}`, county, nodeId, path, subjectId: memberId })

@@ -69,11 +69,17 @@ function codeIn(item: NationalItem, codes: Vocabulary, text: string): string | u
   return [digits, `0${digits}`].find((code) => codes.includes(code)) ?? others.get(digits)
 }
 
+/** How people say that there is no such day or number. */
+const nothing = /^(无|暂无|没有|n\/a|[-—–/\\]+)$/i
+
 /** Undefined: it cannot be read. */
-function valueIn(item: NationalItem, text: string): string | undefined {
+export function valueIn(item: NationalItem, text: string): string | undefined {
   if (text === '') return ''
   const codes = coded[item]
   if (codes !== undefined) return codeIn(item, codes, text)
+  if ((days.has(item) || item === 'phone' || item === 'landline') && nothing.test(narrow(text))) return ''
+  // Excel drops the nought of an area code.
+  if (item === 'landline') return /^(?![48]00)(10\d{8}|[2-9]\d{9,10})$/.test(text) ? `0${text}` : text
   if (days.has(item)) return [dayIn(text)].find(isDay)
   if (item === 'identityNumber') return narrow(text).replace(/^'/, '').toUpperCase()
   if (item === 'phone') return /^(?:\+?86)?(1\d\d[\d*]{4}\d{4})$/.exec(narrow(text).replaceAll('-', ''))?.[1]

@@ -6,7 +6,7 @@ import { findNode } from '#organisations'
 import { cannot, type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
 import { narrow } from '#procedures'
 import { maskIdentity, maskPhone } from '#rules'
-import { namesOf, numberAmiss, type SheetRow, type Values } from './cells.ts'
+import { namesOf, numberAmiss, type SheetRow, valueIn, type Values } from './cells.ts'
 
 export interface Branch extends Pick<Node, 'id' | 'path' | 'county' | 'name'> {
   /** On its seal, with its place, and for every day. */
@@ -65,10 +65,17 @@ const dots = new RegExp(`[${nameDots}]`, 'g')
 const likenessOf = ({ name = '', bornOn = '' }: Partial<Values>) => `${narrow(name.replaceAll(dots, ''))} ${bornOn}`
 
 export interface Match {
-  /** The one whom the number tells: whole, or masked as in an export together with the name. */
+  /** The one whom the number tells: whole, or masked as in an export together with the name and a day. */
   file: MemberFile | undefined
   /** Those of the same name and birthday. Two people can share both, so these decide nothing. */
   alike: MemberFile[]
+}
+
+/** One namesake in eleven of a county has the same mask: the birthday tells them apart, or where that is being put right, the day of joining. */
+function byTheirDays(namesakes: readonly MemberFile[], row: Partial<Values>): readonly MemberFile[] {
+  const said = (['bornOn', 'joinedOn'] as const).filter((item) => row[item])
+  const fitting = said.map((item) => namesakes.filter(({ values }) => values[item] === row[item]))
+  return said.length === 0 ? namesakes : (fitting.find(({ length }) => length === 1) ?? [])
 }
 
 export function matcher(files: readonly MemberFile[]): (row: SheetRow) => Match {
@@ -77,7 +84,7 @@ export function matcher(files: readonly MemberFile[]): (row: SheetRow) => Match 
   const byLikeness = Map.groupBy(files, ({ values }) => likenessOf(values))
   return ({ values }) => {
     const { identityNumber = '', name } = values
-    const found = byNumber.get(identityNumber) ?? byMask.get(`${identityNumber} ${name}`) ?? []
+    const found = byNumber.get(identityNumber) ?? byTheirDays(byMask.get(`${identityNumber} ${name}`) ?? [], values)
     // A spoilt number may happen to be somebody else's.
     const told = found.filter((file) => file.values.name === name || numberAmiss(identityNumber) === undefined)
     return { file: told.length === 1 ? told[0] : undefined, alike: byLikeness.get(likenessOf(values)) ?? [] }
@@ -88,6 +95,7 @@ function isSame(file: MemberFile, item: NationalItem, there: string): boolean {
   const here = file.values[item]
   if (item === 'branch') return isCalled(file.branch, there)
   if (item === 'identityNumber' || item === 'phone') return there === here || there === (item === 'phone' ? maskPhone : maskIdentity)(here)
+  if (item === 'landline' && there === (valueIn(item, here) ?? here)) return true
   if (item === 'isLost' || item === 'isAway') return here === (there || 'no')
   return narrow(here.replaceAll(dots, '·')) === narrow(there.replaceAll(dots, '·'))
 }

@@ -84,6 +84,20 @@ test('a sheet is tried first, says what each row does, and is the same the secon
   expect(await send(committee, '甲镇党委', [row(110, '李明')], true)).toEqual(saying('^added 已有同名同生日'))
 })
 
+test('what Excel and people do to cells is understood, and no row is taken for somebody else’s', async () => {
+  const [place, who] = ['丙村党支部', await home.signIn('BRANCH_SECRETARY', '丙村党支部')]
+  const [one = 0, other = 0] = Array.from({ length: 99 }, (_, n) => 200 + n).filter((n) => number(n).endsWith('X'))
+  const plain = { branch: place, phone: '无', lostContactSince: '—' }
+  const rows = [row(one, '王伟', { ...plain, bornOn: '18264', landline: '8710000000' }), row(other, '王伟', plain)]
+  expect(await send(who, place, rows)).toEqual(['added ', 'added '])
+  const [, ...out] = await cellsIn(await who.call(national.getRosterBook, { params: at(place) }))
+  const back = out.map((cells): RosterRow => Object.fromEntries(national.nationalItems.map((item, n) => [item, cells[n] ?? ''])))
+  expect(back).toContainEqual(expect.objectContaining({ bornOn: '1950-01-01', landline: '08710000000' }))
+  expect(await send(who, place, back)).toEqual(['same ', 'same '])
+  const third = { ...back[0], bornOn: '1977-07-07', joinedOn: '2001-01-01' }
+  expect(await send(who, place, [third, row(one, '李芳', { bornOn: '1971-02-03' })])).toEqual(saying('^wrong .*不完整', '^wrong .*串行'))
+})
+
 test('a sheet gets round no agreement, and asks for none', async () => {
   const { id } = await recordOf('岩温')
   await send(secretary, '甲村党支部', [row(111, '白云芬', { phone: '10000000111' })])

@@ -97,6 +97,11 @@ async function add(ctx: Context, services: Services, branch: Branch | undefined,
 async function change(ctx: Context, services: Services, file: MemberFile, row: SheetRow): Promise<Verdict> {
   const differing = differingItems(file, row).filter((item) => row.values[item] !== '')
   if (differing.length === 0) return { verdict: 'same', why: null }
+  if (differing.includes('name') && differing.includes('bornOn'))
+    throw refused({
+      zh: `这个身份证号是${file.values.name}的，姓名和出生日期都对不上。请看看是不是串行了；确实都要改的，请在本人的党员信息里办理。`,
+      en: `This number is that of ${file.values.name}; neither name nor birthday fits. See whether a column has slipped; if both are to change, do it in the record.`,
+    })
   const taken = differing.filter((item) => canTake(row, item))
   const values = { ...file.values, ...Object.fromEntries(taken.map((item) => [item, row.values[item]])) }
   if (taken.length > 0) await writeFile(ctx, services, file.branch.id, file.id, values, file.version)

@@ -10,6 +10,7 @@ import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#h
 import { changeStanding, type Decision } from '#members'
 import { doPortion, setClock, sql } from '#platform'
 import { ageVectors, yearVectors } from '#rules/vectors'
+import { apply, goOn } from '../../test/admission.ts'
 import { agreed } from '../../test/agreed.ts'
 import { memberBody } from '../../test/membership.ts'
 import { readPdf } from '../../test/pdf.ts'
@@ -23,7 +24,7 @@ const town = (name: string, ...branches: string[]): Planted[] => [
 ]
 const tree = [
   ...smallTree,
-  ...town('算例镇', '别处', '年龄', ...yearVectors.map((_, n) => `算例${n}`)),
+  ...town('算例镇', '别处', '年龄', '申请', ...yearVectors.map((_, n) => `算例${n}`)),
   ...town('东镇', '东一', '东二', '东三'),
   ...town('西镇', '西一'),
   ...town('南镇', '南一', '南二'),
@@ -136,6 +137,29 @@ test('moves inside cancel out, a merged branch stays in its years, and a branch 
   const { figures } = await east.call(getStatistics, { params: at('东镇', 2025) })
   for (const { cell, count, before } of figures?.tables.flatMap(({ rows }) => rows).filter((row) => row.count + row.before > 0) ?? [])
     expect([(await names('东镇', 2025, cell)).length, (await names('东镇', 2025, `before.${cell}`)).length], cell).toEqual([count, before])
+})
+
+test('who wants to join is counted at the stage of 31 December, by the days on the papers', async () => {
+  const [branch, committee] = [home.node('申请'), home.node('算例镇')]
+  const secretary = await home.signIn('BRANCH_SECRETARY', branch)
+  const hands = {
+    house: home.house,
+    branch,
+    committee,
+    secretary,
+    recorder: secretary,
+    admin: await home.signIn('COMMITTEE_ADMIN', committee),
+  }
+  const { id } = await apply(hands, '按材料的', '2024-12-20')
+  await goOn(hands, id, 5, '2025-07-01')
+  const params = { organisationId: branch.id, memberId: randomUUID() }
+  const body = memberBody({ ...activist, name: '手改的', stage: 'APPLICANT', branchSince: '2025-01-01' })
+  await admin.call(putMember, { params, body })
+  await admin.call(putMember, { params, body: { ...body, stage: 'ACTIVIST', version: (await admin.call(getMember, { params })).version } })
+  await decide(await enter('申请', '去世的', { ...activist, branchSince: '2025-01-01' }), 'DIED', '2026-01-01')
+  const staged = (year: number) => Promise.all(['APPLICANT', 'ACTIVIST'].map((stage) => names('申请', year, `stage.${stage}`)))
+  expect(await staged(2024)).toEqual([['按材料的'], []])
+  expect((await staged(2025)).map((some) => some.toSorted())).toEqual([['手改的'], ['去世的', '按材料的']])
 })
 
 test('a locked year never changes; what is written down later is reported late in the next', async () => {

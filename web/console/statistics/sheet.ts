@@ -18,15 +18,19 @@ const isHeadOf = (item: NationalItem, head: string) =>
     (name) => plainHead(name) === plainHead(head).replace(/\(.*$/, ''),
   )
 
+const areHeads = (row: readonly string[]) => (['name', 'identityNumber'] as const).every((item) => row.some((head) => isHeadOf(item, head)))
+
 const columnsIn = (heads: readonly string[]) =>
   nationalItems.map((item) => ({ item, at: heads.findIndex((head) => isHeadOf(item, head)) })).filter(({ at }) => at >= 0)
 
 /** @returns a sentence when it is no roster */
 export async function readRoster(file: File): Promise<RosterSheet | string> {
-  const texts = (await readWorkbook(file))?.[0]?.data.map((row) => row.map(textIn))
-  if (texts === undefined) return word('console.registers.notExcel')
-  const top = texts.findIndex((row) => (['name', 'identityNumber'] as const).every((item) => row.some((head) => isHeadOf(item, head))))
-  if (top < 0) return word('statistics.national.lacks')
+  const sheets = (await readWorkbook(file))?.map(({ data }) => data.map((row) => row.map(textIn)))
+  if (sheets === undefined) return word('console.registers.notExcel')
+  // A cover, or a hidden list of codes, may stand before it.
+  const texts = sheets.find((rows) => rows.some(areHeads))
+  if (texts === undefined) return word('statistics.national.lacks')
+  const top = texts.findIndex(areHeads)
   const columns = columnsIn(texts[top] ?? [])
   const rows = texts
     .map((row, n) => ({
