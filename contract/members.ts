@@ -232,7 +232,7 @@ export const transferMember = operation({
   /** `since`: the first day in the new branch. */
   body: z.strictObject({ branchId: Id, since: Day }),
   returns: Member,
-  fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'DATES_DISAGREE', 'ENDED'],
+  fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'DATES_DISAGREE', 'ENDED', 'WRONG_STATE'],
 })
 
 export const revealIdentity = operation({

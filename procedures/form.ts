@@ -31,6 +31,8 @@ export function asked(form: Form<Carried>, answers: Answers): [key: string, fiel
 }
 
 export const isChosen = (value: unknown): value is Chosen => consistsOf(value, 'entryId', 'name', 'organisationId')
+/** A text that is `brought` may come in both languages. */
+export const isSentence = (value: unknown): value is Sentence => consistsOf(value, 'zh', 'en')
 export const isMember = (value: unknown): value is Member => consistsOf(value, 'memberId', 'name')
 
 /** Answers that name a member. */

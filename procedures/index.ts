@@ -19,6 +19,7 @@ export {
   longestOf,
   mostOf,
   isMember,
+  isSentence,
   membersIn,
 } from './form.ts'
 export { childIn, isPerson, peopleIn, subjectOf } from './person.ts'

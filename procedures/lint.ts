@@ -51,7 +51,7 @@ export function lint(procedure: Procedure): Finding[] {
     }
     if (
       handled &&
-      (state.within ?? state.rest ?? state.rests ?? state.until ?? state.otherwise) === undefined &&
+      (state.within ?? state.rest ?? state.untimed ?? state.until ?? state.otherwise) === undefined &&
       !exits.some(({ follows }) => follows !== undefined)
     )
       say('error', 'clock-without-end', name, 'nobody is ever late here: it needs a time, or a step of the machine')

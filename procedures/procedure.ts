@@ -129,7 +129,7 @@ export interface Field<C = Condition> {
   from?: string
   /** Not asked but known: the number that follows from the other answers of the form. */
   reckoned?: C
-  /** Not asked: the module that owns the procedure knows it (server/modules/cases/consequences.ts). */
+  /** Not asked: the module that owns the procedure knows it (server/modules/cases/consequences.ts). A text it may give as a `Sentence`. */
   brought?: true
   /** Shown in lists of cases, in the order of the form. */
   listed?: true
@@ -180,7 +180,7 @@ export interface State {
   stops?: Sentence
   within?: Within
   /** No rule gives it a time, and nobody is late here: all its steps are `anytime`, and its module says when they are due. */
-  rests?: true
+  untimed?: true
   /** Instead of `within`, whatever is left of the first clock of the whole. */
   rest?: true
   /** Other times than `within`, by the answer to a question. */

@@ -12,6 +12,8 @@ const measure = {
 } as const
 const text = (zh: string, en: string, short = say(zh, en)) => ({ words: say(zh, en), short, type: 'text' }) as const
 const grounds = text('调查核实的事实是什么？', 'What was found, and verified?', say('事实', 'Facts'))
+const isVoted = { words: say('已经表决', 'Was voted on'), type: 'yes/no', brought: true } as const
+const toAnnounce = [{ when: "answers.measure == 'PERSUADE'", to: 'TO_PERSUADE' }, { to: 'TO_REMOVE' }] as const
 const apart = { notWhoDid: ['open', 'voted', 'notMended'] } as const
 
 export const disposition = procedure({
@@ -36,6 +38,7 @@ export const disposition = procedure({
       member: { words: say('哪位党员？', 'Which member?'), short: say('姓名', 'Name'), type: 'member', listed: true },
       grounds,
       measure: { ...measure, options: { MEND: say('限期改正', 'A time to mend'), ...ends } },
+      isVoted,
     },
     view: {
       view: {
@@ -47,7 +50,7 @@ export const disposition = procedure({
         why: say('作决定前必须听取本人的说明和申辩。', 'Nothing is decided before the member was heard.'),
       },
     },
-    meeting: { vote: { ...text('支部大会表决', 'Vote of the branch'), brought: true } },
+    meeting: { vote: { ...text('支部大会表决', 'Vote of the branch'), brought: true }, isVoted },
     end: { sum: { ...text('申诉期限', 'Time to appeal'), brought: true } },
     removal: { measure: { ...measure, options: ends, brought: true } },
     time: { mendBy: { words: say('限期改正到哪天？', 'Until when?'), short: say('改正期限', 'Time to mend'), type: 'day', lies: 'ahead' } },
@@ -70,6 +73,7 @@ export const disposition = procedure({
     TO_MEND: { words: say('待宣布限期改正', 'A time to mend is to be announced'), ...announced },
     TO_PERSUADE: { words: say('待劝其退党', 'To be asked to resign'), ...announced },
     TO_REMOVE: { words: say('待宣布除名', 'The removal is to be announced'), ...announced },
+    DOUBTED: { words: say('支部建议不再处置，待组织部门决定', 'The branch would drop it; the department decides'), ...soon },
     MENDING: {
       words: say('限期改正中', 'Mending'),
       until: 'mendBy',
@@ -118,17 +122,35 @@ export const disposition = procedure({
       words: say('批准', 'Approve'),
       from: 'ABOVE',
       by: 'department',
-      to: [{ when: "answers.measure == 'PERSUADE'", to: 'TO_PERSUADE' }, { to: 'TO_REMOVE' }],
+      to: toAnnounce,
       notWhoDid: [...apart.notWhoDid, 'approve'],
     },
     drop: { words: say('不予处置', 'No measure'), from: ['LOOKING', 'ASKED'], by: 'committee', to: 'DROPPED', form: 'reason', ...apart },
     deny: {
       words: say('不予处置', 'No measure'),
-      from: 'ABOVE',
+      from: ['ABOVE', 'DOUBTED'],
       by: 'department',
       to: 'DROPPED',
       form: 'reason',
-      notWhoDid: [...apart.notWhoDid, 'approve'],
+      notWhoDid: [...apart.notWhoDid, 'approve', 'doubt'],
+    },
+    doubt: {
+      words: say('建议不再处置', 'Propose to drop it'),
+      from: ['TO_PERSUADE', 'TO_REMOVE'],
+      by: 'branch',
+      to: 'DOUBTED',
+      form: 'reason',
+      judges: true,
+      anytime: true,
+      most: 3,
+    },
+    insist: {
+      words: say('仍按原决定办', 'The decision stands'),
+      from: 'DOUBTED',
+      by: 'department',
+      to: toAnnounce,
+      form: 'reason',
+      notWhoDid: [...apart.notWhoDid, 'approve', 'doubt'],
     },
     giveTime: {
       words: say('宣布限期改正', 'Announce the time to mend'),
@@ -191,12 +213,22 @@ export const disposition = procedure({
     },
     withdraw: {
       words: say('不再处置', 'Drop it'),
-      from: ['HEARING', 'LOOKING', 'MEETING', 'ASKED', 'ABOVE', 'TO_MEND', 'TO_PERSUADE', 'TO_REMOVE', 'MENDING', 'REVIEW'],
+      from: ['HEARING', 'LOOKING', 'MEETING'],
       by: 'branch',
+      when: '!answers.isVoted',
       judges: true,
       to: 'DROPPED',
       form: 'reason',
       anytime: true,
+    },
+    revoke: {
+      words: say('终止处置', 'End it'),
+      from: ['HEARING', 'MEETING', 'TO_MEND', 'MENDING', 'REVIEW'],
+      by: 'committee',
+      to: 'DROPPED',
+      form: 'reason',
+      anytime: true,
+      judges: true,
     },
   },
   whole: [],

@@ -2,7 +2,7 @@
  * 组织关系转接: a member goes to another committee. The sender looks after them until the receiving branch says that they have arrived, or the receipt from
  * another province is there; only then does the home change (server/modules/transfers).
  */
-import { ethnicities } from '#contract/codes'
+import { ethnicities, otherProvinces } from '#contract/codes'
 import { type Field, procedure, say } from '../procedure.ts'
 
 /** What the module knows, and nobody is asked. */
@@ -39,6 +39,13 @@ const destination = {
     options: { INSIDE: say('本省', 'This province'), OUTSIDE: say('外省', 'Another province'), ARMY: say('军队', 'The army') },
   },
   committee: { ...committee, when: 'answers.where == "INSIDE"' },
+  province: {
+    words: say('转到哪个省？', 'To which province?'),
+    short: say('省份', 'Province'),
+    type: 'one of',
+    options: otherProvinces.words,
+    when: 'answers.where == "OUTSIDE"',
+  },
   addressee: {
     words: say('介绍信开给哪个党组织？', 'To which organisation is the letter addressed?'),
     short: say('接收党组织', 'Receiving organisation'),

@@ -16,9 +16,9 @@ export interface Hand {
 
 export const chosen = ({ id, name }: Place) => ({ entryId: id, name, organisationId: id })
 
-/** A committee of the province, or the name of one outside. */
+/** A committee of the province, or the name of one in 广东. */
 export const destination = (to: Place | string) =>
-  typeof to === 'string' ? { where: 'OUTSIDE', addressee: to } : { where: 'INSIDE', committee: chosen(to) }
+  typeof to === 'string' ? { where: 'OUTSIDE', province: '44', addressee: to } : { where: 'INSIDE', committee: chosen(to) }
 
 export const readCase = ({ who, at }: Hand, caseId: string) => who.call(getCase, { params: { organisationId: at.id, caseId } })
 

@@ -46,9 +46,10 @@ export function definitionOf(code: string, version: number): Procedure<Carried> 
 export const whoseIn = ({ sides }: Pick<Procedure<Carried>, 'sides'>): [name: string, field: string][] =>
   Object.entries(sides).flatMap(([name, side]) => (isOffice(side) && 'whose' in side ? [[name, side.whose] as [string, string]] : []))
 
-/** A general branch decides nothing for its branches: that is up to the committee above it. */
+/** A general branch, or an organisation of floating members, decides nothing for its branches: that is up to the committee above it. */
 async function committeeFrom(ctx: Context, place: Node): Promise<Node> {
-  const [above] = place.kind === 'GENERAL_BRANCH' && place.parentId !== null ? await findPlaces(ctx, [place.parentId]) : []
+  const [above] =
+    ['GENERAL_BRANCH', 'FLOATING_ORG'].includes(place.kind) && place.parentId !== null ? await findPlaces(ctx, [place.parentId]) : []
   return above === undefined ? place : committeeFrom(ctx, above)
 }
 

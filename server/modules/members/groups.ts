@@ -22,7 +22,7 @@ import { dayOf } from '#rules'
 import { belongs } from './affiliation.ts'
 import { apart } from './apart.ts'
 import { rosterOf } from './roster.ts'
-import { holders, holdsNone } from './write.ts'
+import { holdsMembers, holdsNone } from './write.ts'
 
 /** The same for the same group: members come and go in many ways, and each of them is a change. */
 const versionOf = ({ name, leaderId, memberIds }: Pick<BodyOf<typeof putGroup>, 'name' | 'leaderId' | 'memberIds'>): string =>
@@ -30,7 +30,7 @@ const versionOf = ({ name, leaderId, memberIds }: Pick<BodyOf<typeof putGroup>, 
 
 /** The groups of a branch and everybody who could be in one. @throws DomainError KIND_NOT_APPLICABLE */
 export async function list(ctx: Context, branch: Node): Promise<z.output<typeof Groups>> {
-  if (!holders.includes(branch.kind)) throw holdsNone(branch.name)
+  if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
   const [groups, people] = await Promise.all([groupsOf(ctx, branch.id), rosterOf(ctx, branch)])
   const twins = await apart(ctx, branch.county, people, true)
   const leads = (leaderId: string | null, groupId: string) =>

@@ -24,7 +24,7 @@ export { endsBelow } from './standing.ts'
 export { type RosterMember, rosterOf, talliesOf } from './roster.ts'
 export { holdsMembers, keepOwnPhone, provideElecting, refuseTaken, write as writeMember } from './write.ts'
 export { introduced, transferIn } from './letter.ts'
-export { atBranch, transfer, transferOut } from './transfer.ts'
+export { atBranch, mustBeFreeToGo, provideUndecided, transfer, transferOut } from './transfer.ts'
 
 export const members: Module = {
   name: 'members',

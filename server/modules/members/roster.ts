@@ -30,7 +30,7 @@ export async function rosterOf(
   { groupId = null, day = dayOf(ctx.now) }: { groupId?: string | null | undefined; day?: string } = {},
 ): Promise<RosterMember[]> {
   const rows = await ctx.query(sql<RosterRow>`
-    select id as "memberId", name, group_id, stage, members.rests_until(${county}, id, ${day}, rights_suspended_until) as rights_suspended_until
+    select id as "memberId", name, group_id, stage, rights_suspended_until
     from members.roster(${county}, ${path}, ${groupId}, ${day}) order by pinyin, id`)
   return rows.map((row) => onRoster(day, row))
 }

@@ -24,7 +24,7 @@ import { dayOf } from '#rules'
 import { noteChange } from './ledger.ts'
 import { findPerson, refuseOffices } from './standing.ts'
 import { recount } from './tallies.ts'
-import { holders, holdsNone } from './write.ts'
+import { holdsMembers, holdsNone } from './write.ts'
 
 type Branch = Pick<Node, 'id' | 'path' | 'county' | 'name'>
 interface Leaving {
@@ -59,6 +59,16 @@ export function atBranch<T>(ctx: Context, branch: Branch, work: (there: Context)
   if (post === null || ctx.scope.contains(branch.path)) return work(ctx)
   return ctx.as({ ...ctx.caller, post: { ...post, node: { ...post.node, ...branch } } }, work)
 }
+
+/** What is being decided about a member is known to a module that stands above. */
+let undecided: ((ctx: Context, county: string, memberId: string) => Promise<void>) | undefined
+export function provideUndecided(provided: typeof undecided): void {
+  undecided = provided
+}
+
+/** Asked before one member moves; a merger or a split waits for nobody. @throws DomainError WRONG_STATE */
+export const mustBeFreeToGo = (ctx: Context, from: Branch, memberId: string): Promise<void> =>
+  atBranch(ctx, from, async (there) => undecided?.(there, from.county, memberId))
 
 /** Ends their time in a branch, with its offices and seats, and hands their records on. @param to null: outside the province */
 async function leave(ctx: Context, from: Branch, to: Branch | null, memberIds: readonly string[] | null, move: Move): Promise<Leaving[]> {
@@ -199,7 +209,7 @@ async function tellEverybody(
 /**
  * One member, by the superior of both branches. The same again changes nothing.
  * @returns the branch they belong to now
- * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE, DATES_DISAGREE
+ * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE, DATES_DISAGREE, WRONG_STATE
  */
 export async function transferOne(
   ctx: Context,
@@ -217,11 +227,12 @@ export async function transferOne(
   if (member.organisationId === to.id) return to
   const from = await findNode(ctx, member.organisationId)
   if (from === undefined || !from.path.startsWith(node.path)) throw new DomainError('NOT_FOUND')
-  if (!holders.includes(to.kind)) throw holdsNone(to.name)
+  if (!holdsMembers(to.kind)) throw holdsNone(to.name)
   if (to.ended) throw new DomainError('ENDED')
   if (since > dayOf(ctx.now)) throw wrong('DATES_DISAGREE', 'body.since', '这一天还没有到', 'this day has not come yet')
   if (member.came !== null && since < member.came)
     throw wrong('DATES_DISAGREE', 'body.since', `党员${member.came}才到${from.name}`, `the member came to ${from.name} on ${member.came}`)
+  await mustBeFreeToGo(ctx, from, memberId)
   await transfer(ctx, from, to, [memberId], { on: since })
   ctx.audit({ operation: 'members.transferMember', county: from.county, subjectId: memberId, rows: 1 })
   ctx.after(() => services.forget())

@@ -43,8 +43,7 @@ import { recount } from './tallies.ts'
 type Input = BodyOf<typeof putMember>
 
 /** Organisations to which members belong directly. */
-export const holders: readonly string[] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
-export const holdsMembers = (kind: string): boolean => holders.includes(kind)
+export const holdsMembers = (kind: string): boolean => ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'].includes(kind)
 export const holdsNone = (name: string) =>
   cannot('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
 
@@ -59,7 +58,7 @@ export function provideElecting(provided: typeof isElecting): void {
  * @throws DomainError KIND_NOT_APPLICABLE, IDENTITY_NUMBER_INVALID, IDENTITY_NUMBER_TAKEN, DATES_DISAGREE, STALE_VERSION, ID_TAKEN, PHONE_SHARED, AGREEMENT_NEEDED
  */
 export async function write(ctx: Context, services: Services, branch: Node, memberId: string, input: Input): Promise<void> {
-  if (!holders.includes(branch.kind)) throw holdsNone(branch.name)
+  if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
   const identity = checkedIdentity(input.identityNumber)
   const today = dayOf(ctx.now)
   checkDates(input, today)

@@ -14,6 +14,7 @@ import {
   isKnown,
   isMember,
   isPerson,
+  isSentence,
   latestOf,
   list,
   type Person,
@@ -67,6 +68,7 @@ export function written({ type, options = {} }: Field<Carried>, value: unknown):
     return `姓名：${name}\n身份证号：${identityNumber}\n手机号：${phone}`
   }
   if (isMember(value) || isChosen(value)) return value.name
+  if (isSentence(value)) return value.zh
   if (value === undefined) return ''
   if (type === 'files') return counted(value as Attached[])
   if (type === 'spot' || type === 'outline') return `经纬度：${groundAsText(value)}`

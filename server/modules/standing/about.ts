@@ -2,8 +2,8 @@
 import type { Whole } from '#cases'
 import { passedSince } from '#meetings'
 import { holdsMembers, listEver, readStanding, type StandingNow } from '#members'
-import { cannot, type Context, DomainError, inTurn, type Node, sql, wrong } from '#platform'
-import type { Answers, Member } from '#procedures'
+import { cannot, type Context, DomainError, inTurn, type Node, type Sentence, sql, wrong } from '#platform'
+import { type Answers, isSentence, type Member } from '#procedures'
 import { addMonths, dayInWords, isAgainst, namedIn } from '#rules'
 
 export const memberIn = (answers: Answers): Member => answers['member'] as Member
@@ -28,28 +28,38 @@ export async function subjectOfNew(ctx: Context, branch: Node | null, procedure:
   if (member?.organisationId !== branch.id) throw new DomainError('NOT_ON_ROSTER')
   // A death waits for nothing else.
   const other =
-    said['what'] === 'DIED' ? undefined : await ctx.find(sql<{ number: string }>`select k.number ${openAbout(branch, procedure, memberId)}`)
+    said['what'] === 'DIED'
+      ? undefined
+      : await ctx.find(sql<{ number: string }>`select k.number ${openAbout(branch.county, [procedure], memberId)}`)
   if (other === undefined) return member
   const end = other.number.slice(-4)
   const zh = `${name}还有一件没有办完（尾号${end}），请先办完或撤回。`
   throw wrong('WRONG_STATE', 'body.answers.member', zh, `One about ${name} is still open (…${end}). Finish or withdraw it first.`)
 }
 
-/** SQL: from and where of the open cases `k` of this kind about a member. */
-export const openAbout = ({ county, id }: Node, procedure: string, memberId: unknown) => sql`
+/** SQL: from and where of the open cases `k` of these kinds about a member. */
+export const openAbout = (county: string, procedures: readonly string[], memberId: unknown) => sql`
   from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
-  where k.county = ${county} and k.received_by = ${id} and c.member_id = ${memberId} and k.procedure = ${procedure} and k.closed_on is null`
+  where k.county = ${county} and c.member_id = ${memberId} and k.procedure = any(${procedures}::text[]) and k.closed_on is null`
 
-/** The member of a case as they stand now. @throws DomainError WRONG_STATE when they have gone to another branch */
-export async function subjectOf(ctx: Context, { county, organisationId, life }: Whole): Promise<StandingNow> {
-  const { memberId, name } = memberIn(life.answers)
-  const member = await readStanding(ctx, county, memberId)
-  if (member?.organisationId === organisationId) return member
+/** Nobody moves away from what is being decided about them. It is not told what that is. @throws DomainError WRONG_STATE */
+export async function refuseUndecided(ctx: Context, county: string, memberId: string): Promise<void> {
+  const open = await ctx.find(sql<{ end: string }>`
+    select right(k.number, 4) as "end" ${openAbout(county, ['standing', 'disposition'], memberId)} limit 1`)
+  if (open === undefined) return
   throw cannot(
     'WRONG_STATE',
-    `${name}已经不在这个支部，这件不能再办，请撤回。`,
-    `${name} has left this branch, so this cannot go on. Withdraw it.`,
+    `这位党员在原支部还有一件党务没有办完（尾号${open.end}），请转出党委先办完或终止，再转接。`,
+    `A matter about this member is still open at their branch (…${open.end}). The sending committee finishes or ends it before they move.`,
   )
+}
+
+/** The member of a case as they stand now; after a merger or a split that is in another branch. @throws DomainError WRONG_STATE out of the caller's reach */
+export async function subjectOf(ctx: Context, { county, life }: Whole): Promise<StandingNow> {
+  const { memberId, name } = memberIn(life.answers)
+  const member = await readStanding(ctx, county, memberId)
+  if (member !== undefined) return member
+  throw cannot('WRONG_STATE', `${name}已经不在这个支部，请交给上级党委办理。`, `${name} has left this branch. Hand this to the committee.`)
 }
 
 /** A meeting that was held before the case was written down counts, within so many months. */
@@ -77,7 +87,7 @@ export async function voteOn(
   { county, organisationId, life, number }: Whole,
   measure: Measure,
   since: string,
-): Promise<string> {
+): Promise<Sentence> {
   const { memberId, name } = memberIn(life.answers)
   const others = (await listEver(ctx, county, [organisationId ?? ''])).flatMap((one) => (one.memberId === memberId ? [] : [one.name]))
   const tag = others.includes(name) ? `编号${number.slice(-4)}` : ''
@@ -86,7 +96,10 @@ export async function voteOn(
     ({ title }) => namedIn(title, [name, ...others]).join() === name && title.includes(tag) && words.test(title),
   )
   if (vote !== undefined && !isAgainst(vote.title))
-    return `${cited(vote)}：应到会有表决权${vote.eligible}人，实到${vote.present}人，赞成${vote.agree}人`
+    return {
+      zh: `${cited(vote)}：应到会有表决权${vote.eligible}人，实到${vote.present}人，赞成${vote.agree}人`,
+      en: `On ${dayInWords(vote.heldOn, '-').en} the members passed “${vote.title}”: ${vote.eligible} with a vote, ${vote.present} present, ${vote.agree} in favour`,
+    }
   const day = dayInWords(since, '-')
   throw cannot(
     'WRONG_STATE',
@@ -97,14 +110,15 @@ export async function voteOn(
 
 /** A record can be corrected after it was confirmed, so the vote is looked at again before anything follows from it. @throws DomainError WRONG_STATE */
 export async function mustStillHold(ctx: Context, { county, organisationId, life, openedOn }: Whole): Promise<void> {
-  const { vote } = life.answers
+  const said = life.answers['vote']
+  const vote = isSentence(said) ? said.zh : said
   if (typeof vote !== 'string') return
   const passed = await passedSince(ctx, county, organisationId ?? '', addMonths(openedOn, -monthsBack))
   if (passed.some((one) => vote.startsWith(cited(one)))) return
   throw cannot(
     'WRONG_STATE',
-    '会议记录更正以后，这项决议没有通过。这件不能再办，请支部撤回。',
-    'The record of the meeting was corrected, and the resolution did not pass. This cannot go on; the branch withdraws it.',
+    '会议记录更正以后，这项决议没有通过。这件不能再办，请撤回或不予批准。',
+    'The record of the meeting was corrected, and the resolution did not pass. This cannot go on: withdraw or refuse it.',
   )
 }
 

@@ -94,7 +94,7 @@ export const ofChanges: Partial<Consequences> = {
     const [member, county] = [await subjectOfNew(ctx, organisation, 'standing', said), organisation?.county ?? '']
     const first = judge(member, said, county, on)
     await mustBeLost(ctx, county, member, said)
-    return first === undefined ? {} : { sum: first.sentence.zh }
+    return first === undefined ? {} : { sum: first.sentence }
   },
   async brings(ctx, whole, step) {
     if (step === 'approve') await mustStillHold(ctx, whole)

@@ -10,7 +10,7 @@ const kinds: Readonly<Record<string, 'RESIGNED' | 'REMOVED' | 'CORRECTED_IN'>> =
   removed: 'REMOVED',
   overturn: 'CORRECTED_IN',
 }
-const afterVote = ['approve', 'confirm', 'giveTime', 'resigned', 'removed']
+const afterVote = ['approve', 'confirm', 'insist', 'giveTime', 'resigned', 'removed']
 /** Steps against somebody, who must still be a member there. */
 const against = ['allow', 'voted', 'notMended', ...afterVote]
 
@@ -18,16 +18,17 @@ export const ofDispositions: Partial<Consequences> = {
   isOffered,
   async opens(ctx, _services, { organisation }, said) {
     await subjectOfNew(ctx, organisation, 'disposition', said)
-    return {}
+    return { isVoted: false }
   },
   async brings(ctx, whole, step, said) {
     const [{ county, rows, life }, today] = [whole, dayOf(ctx.now)]
     if (against.includes(step) && !canHappen('REMOVED', await subjectOf(ctx, whole)))
-      throw cannot('WRONG_STATE', '此人已经不是党员，请点“不再处置”。', 'They are no member any more; drop it.')
+      throw cannot('WRONG_STATE', '此人已经不是党员，这件不必再办，请终止处置。', 'They are no member any more; drop it.')
     if (afterVote.includes(step)) await mustStillHold(ctx, whole)
-    if (step === 'voted') return { vote: await voteOn(ctx, whole, life.answers['measure'] as Measure, rows.at(-1)?.on ?? today) }
+    if (step === 'voted')
+      return { vote: await voteOn(ctx, whole, life.answers['measure'] as Measure, rows.at(-1)?.on ?? today), isVoted: true }
     if (step === 'stays') return { measure: 'REMOVE' }
-    if (step === 'resigned' || step === 'removed') return { sum: appealBy(today, county).sentence.zh }
+    if (step === 'resigned' || step === 'removed') return { sum: appealBy(today, county).sentence }
     const { day, sentence } = mendedBy(today, county)
     if (step === 'giveTime' && String(said['mendBy']) > day)
       throw wrong('INVALID', 'body.answers.mendBy', `${sentence.zh}。`, `${sentence.en}.`)

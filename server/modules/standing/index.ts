@@ -1,6 +1,8 @@
 /** States and ends 党籍变动: what the definitions `standing` and `disposition` do to the record of a member. It keeps nothing itself. */
 import { consequences } from '#cases'
+import { provideUndecided } from '#members'
 import type { Module } from '#platform'
+import { refuseUndecided } from './about.ts'
 import { ofChanges } from './changes.ts'
 import { ofDispositions } from './dispositions.ts'
 import { timesThatAreUp } from './tasks.ts'
@@ -10,6 +12,7 @@ export const standing: Module = {
   tables: [],
   tasks: timesThatAreUp,
   provides() {
+    provideUndecided(refuseUndecided)
     consequences.set('standing', ofChanges)
     consequences.set('disposition', ofDispositions)
   },

@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getCasePaper, getMyCasePaper } from '#contract/casepapers'
 import * as cases from '#contract/cases'
-import { getMember, putStanding } from '#contract/members'
+import { getMember, putStanding, transferMember } from '#contract/members'
 import { amendGathering } from '#contract/record'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
-import { changeStanding, rosterOf } from '#members'
-import { type Node, setClock } from '#platform'
+import { changeStanding, rosterOf, transfer } from '#members'
+import { type Node, setClock, sql, transact } from '#platform'
 import type { Answers, Member } from '#procedures'
 import { addDays, dayInWords } from '#rules'
 import { standingVectors } from '#rules/vectors'
@@ -17,6 +17,7 @@ import { registerMembers } from '../../test/membership.ts'
 import { doWhole } from '../../test/passTime.ts'
 import { readPdf } from '../../test/pdf.ts'
 import { opening, resolve, stepIn, takeIn } from '../../test/standing.ts'
+import { askTransfer } from '../../test/transfer.ts'
 
 let place: OpenTestHouse
 let branch: Node
@@ -121,16 +122,18 @@ describe('the vectors, on the server and on paper', () => {
       await decide(member, 'SUSPENDED_LOST')
     }
     const more = what === 'REMOVED_IDLE' ? { idleSince: since } : {}
-    const said = `从${dayInWords(first, '-').zh}起`
+    const [from, day] = [dayInWords(since, '-'), dayInWords(first, '-')]
+    const said = new RegExp(`${from.zh}.+从${day.zh}起`)
     await on(addDays(first, -1))
-    expect(await refused(member, what, more)).toContain(said)
+    expect(await refused(member, what, more)).toMatch(said)
     await on(first)
-    const { id } = await write(member, what, more)
+    const { id, entries } = await write(member, what, more)
+    expect(entries[0]?.answers['sum']).toMatchObject({ en: expect.stringMatching(`${from.en}.+${day.en}`) })
     if (what.startsWith('REMOVED')) {
       await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
       await takeIn(recorder, branch, id, 'voted')
     }
-    expect(await lastPaper(await takeIn(committee, town, id, 'approve'))).toContain(said)
+    expect(await lastPaper(await takeIn(committee, town, id, 'approve'))).toMatch(said)
   })
 })
 
@@ -163,6 +166,8 @@ test('rights rest from a day to a day, and no reason is asked', async () => {
   const votes = (...days: string[]) => Promise.all(days.map(async (day) => (await onRoster(member, day))?.hasVote))
   await decide(member, 'RIGHTS_REST', { on: '2032-05-01', until: '2033-04-30', document: '金纪〔2032〕7号' })
   expect(await votes('2032-04-30', '2032-05-01', '2033-04-30', '2033-05-01')).toEqual([true, false, false, true])
+  const stranger = sql`select members.rests_until(${branch.county}, ${member.memberId}, '2032-06-01', null) as until`
+  expect(await transact(place.house.services.pool, (ctx) => ctx.get(stranger))).toEqual({ until: null })
   await on('2034-02-10')
   await decide(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2035-01-31', document: '金纪〔2034〕2号' })
   await decide(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2034-02-09', document: '金纪〔2034〕3号' })
@@ -200,6 +205,7 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
     await takeIn(secretary, branch, id, 'voted')
     return takeIn(committee, town, id, 'approve')
   }
+  const isNotDropped = async () => secretary.refusal(cases.takeStep, await stepIn(secretary, branch, id, 'withdraw', { reason: '算了' }))
   expect(await tasks(own)).toContain('不合格党员组织处置：说明或申辩')
   await say('answer', { view: '家里有病人' })
   await takeIn(committee, town, id, 'allow')
@@ -217,9 +223,14 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
   await pass(`劝${member.name}退党`)
   await takeIn(department, county, id, 'confirm')
   await takeIn(secretary, branch, id, 'stays')
+  await isNotDropped()
   await secretary.refusal(cases.takeStep, await stepIn(secretary, branch, id, 'voted'))
   await pass(`对${member.name}予以除名`)
   await takeIn(department, county, id, 'confirm')
+  await isNotDropped()
+  await takeIn(secretary, branch, id, 'doubt', { reason: '他认错了' })
+  expect(await tasks(department)).toContain('不合格党员组织处置：支部建议不再处置，待组织部门决定')
+  await takeIn(department, county, id, 'insist', { reason: '仍不参加' })
   expect(await record(member)).toMatchObject({ stage: 'FULL' })
   const { entries } = await takeIn(secretary, branch, id, 'removed')
   expect(await record(member)).toMatchObject({ stage: 'FORMER' })
@@ -289,6 +300,30 @@ describe('what does not end a membership', () => {
     const id = await proposed(secretary, await somebody())
     expect((await sent(secretary, branch, id, 'answer', { view: '没有意见' })).body).toMatchObject({ code: 'SAME_PERSON' })
     await takeIn(recorder, branch, id, 'answer', { view: '家里有病人' })
+  })
+
+  test('nobody moves away from what is being decided about them, by a letter or by the superior of both branches', async () => {
+    const member = await somebody()
+    const caseId = await askTransfer({ who: recorder, at: branch }, member, place.node('乙镇党委'))
+    const id = await proposed(secretary, member)
+    const move = {
+      params: { organisationId: town.id, memberId: member.memberId },
+      body: { branchId: place.node('乙村党支部').id, since: '2037-03-01' },
+    }
+    for (const { body } of [await sent(committee, town, caseId, 'approve'), await committee.ask(transferMember, move)])
+      expect.soft(body).toMatchObject({ detail: expect.stringContaining('没有办完') })
+    await takeIn(secretary, branch, id, 'withdraw', { reason: '查无实据' })
+    await takeIn(committee, town, caseId, 'approve')
+  })
+
+  test('nor does a split or a merger of the branch strand what was voted', async () => {
+    const member = await somebody()
+    const { id } = await idle(member)
+    await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
+    await takeIn(recorder, branch, id, 'voted')
+    const into = place.node('乙村党支部')
+    await place.inside((ctx) => transfer(ctx, branch, into, [member.memberId], { on: '2037-03-01', paper: '党组织拆分' }))
+    expect((await sent(committee, town, id, 'approve')).status).toBe(200)
   })
 
   test('nor does anybody call off what is about themselves', async () => {

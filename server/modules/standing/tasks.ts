@@ -8,7 +8,7 @@ export const timesThatAreUp: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post?.role !== 'BRANCH_SECRETARY') return []
   const { county, id } = post.node
-  const lost = await listLost(ctx, post.node, sql`not exists (select ${openAbout(post.node, 'standing', sql`m.id`)})`)
+  const lost = await listLost(ctx, post.node, sql`not exists (select ${openAbout(county, ['standing'], sql`m.id`)})`)
   return lost.flatMap(({ memberId, name, lostContactSince, suspendedOn }) => {
     const { day, sentence } = suspendedOn === null ? suspensionFrom(lostContactSince ?? '', county) : removalFrom(suspendedOn, county)
     if (dayOf(ctx.now) < day) return []

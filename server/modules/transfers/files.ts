@@ -36,14 +36,16 @@ const Letter = z.strictObject({
 })
 const Receipt = z.strictObject({ madeOn: Day, letterNo: line(60), name: line(60), receiver: line(120), receivedOn: Day })
 
-/** A key counts by the day on which the file says it was made: one that was withdrawn would else sign for ever. @throws DomainError EXCHANGE_UNTRUSTED */
-function refuseBackdated(madeOn: string, day: string): void {
-  if (day <= madeOn) return
+/** Whoever has stolen a key writes any day into a file, so one that was withdrawn moves nobody. @throws DomainError EXCHANGE_UNTRUSTED, and as `openSigned` */
+async function openTrusted<Content extends { madeOn: string }>(ctx: Context, file: string, type: string, shape: z.ZodType<Content>) {
+  const opened = await openSigned(ctx, file, type, shape)
+  const { name, withdrawnAsOf } = opened.partner
+  if (withdrawnAsOf === null || new Date(withdrawnAsOf) > ctx.now) return opened
   throw wrong(
     'EXCHANGE_UNTRUSTED',
     'body.file',
-    `文件是${madeOn}签的，写的却是${day}的事，没有导入，请向对方核对。`,
-    `It was signed on ${madeOn} and tells of ${day}; nothing was taken in. Ask whoever sent it.`,
+    `${name}的这把密钥已经停用，没有导入。请对方用新的密钥重签，或凭纸质件登记。`,
+    `This key of ${name} is withdrawn; nothing was taken in. Have it signed with the new one, or enter the paper.`,
   )
 }
 
@@ -80,9 +82,8 @@ export async function fileOf(ctx: Context, services: Services, node: Node, caseI
 }
 
 async function takeLetter(ctx: Context, services: Services, node: Node, file: string): Promise<string> {
-  const { partner, content } = await openSigned(ctx, file, types.letter, Letter)
-  const { madeOn, addressee, name, identityNumber, phone, gender, bornOn, fullMemberOn, ...rest } = content
-  refuseBackdated(madeOn, content.issuedOn)
+  const { partner, content } = await openTrusted(ctx, file, types.letter, Letter)
+  const { madeOn: _madeOn, addressee, name, identityNumber, phone, gender, bornOn, fullMemberOn, ...rest } = content
   const id = idOf(hashOf([node.id, partner.kid, content.letterNo, content.issuedOn]))
   await inTurn(ctx, `transfer ${id}`)
   if ((await ctx.find(sql`select from transfers.transfer where county = ${node.county} and id = ${id}`)) !== undefined) return id
@@ -99,21 +100,22 @@ async function takeLetter(ctx: Context, services: Services, node: Node, file: st
   return id
 }
 
-/** It may answer any letter of the case: whoever went with one that was given up for lost has gone all the same. */
+/** Only the province to which the letter went signs it. It may answer any letter of the case: whoever went with one that was given up for lost has gone all the same. */
 async function takeReceipt(ctx: Context, services: Services, node: Node, file: string): Promise<string> {
-  const { madeOn, letterNo, name, receivedOn } = (await openSigned(ctx, file, types.receipt, Receipt)).content
-  refuseBackdated(madeOn, receivedOn)
+  const { partner, content } = await openTrusted(ctx, file, types.receipt, Receipt)
+  const { letterNo, name, receivedOn } = content
   const found = await ctx.find(sql<{ id: string }>`
     select id from cases.case k where county = ${letterNo.slice(0, 6)} and number = ${letterNo.slice(0, 17)} and procedure = 'transfer'
       and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${node.id})`)
   const read = found && (await readAt(ctx, services, node, found.id, true))
   const isItsLetter = read?.whole.rows.some(({ answers }) => answers['letterNo'] === letterNo) === true
-  if (read === undefined || !isItsLetter || (read.whole.life.answers['member'] as Member).name !== name)
+  const { member, province } = read?.whole.life.answers ?? {}
+  if (read === undefined || !isItsLetter || (member as Member).name !== name || province !== partner.area)
     throw wrong(
       'NOT_FOUND',
       'body.file',
-      `${node.name}没有为${name}开过${letterNo}号介绍信，请向对方核对。`,
-      `${node.name} wrote no letter ${letterNo} for ${name}; ask whoever sent this.`,
+      `${node.name}没有为${name}向${partner.name}开过${letterNo}号介绍信，请向对方核对。`,
+      `${node.name} wrote no letter ${letterNo} for ${name} to ${partner.name}; ask whoever sent this.`,
     )
   const { whole, reader } = read
   const state = stateOf(whole.life)

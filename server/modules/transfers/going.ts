@@ -1,7 +1,7 @@
 /** A member of the province goes elsewhere: what is on record comes into the letter, and with the arrival or the receipt the home changes. */
 import { committeeOf, type Consequences, type EntryRow, type Whole } from '#cases'
 import { paidUntil } from '#dues'
-import { atBranch, holdsMembers, introduced, type Known, memberOf, transfer, transferOut } from '#members'
+import { atBranch, holdsMembers, introduced, type Known, memberOf, mustBeFreeToGo, transfer, transferOut } from '#members'
 import { findNode, getOrganisation, whoElse } from '#organisations'
 import { cannot, type Context, inTurn, type Node, type Services, sql, tell, wrong } from '#platform'
 import type { Answers } from '#procedures'
@@ -29,7 +29,10 @@ export async function standingOf(ctx: Context, whole: Whole): Promise<Standing |
 /** Whoever receives is not told what has happened. @throws DomainError WRONG_STATE */
 export async function mustStand(ctx: Context, whole: Whole): Promise<Standing> {
   const standing = await standingOf(ctx, whole)
-  if (typeof standing !== 'string') return standing
+  if (typeof standing !== 'string') {
+    await mustBeFreeToGo(ctx, standing.committee, standing.member.memberId)
+    return standing
+  }
   throw cannot(
     'WRONG_STATE',
     '这位党员的情况有变化，这次转接不能再办，请联系转出党委。',
@@ -92,7 +95,7 @@ async function letterFor(ctx: Context, whole: Whole): Promise<Answers> {
     review: reviewed ? 'DONE' : 'OPEN',
     days,
     validUntil: day,
-    reckoning: sentence.zh,
+    reckoning: sentence,
   }
 }
 

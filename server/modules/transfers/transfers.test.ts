@@ -44,6 +44,8 @@ const tree: Planted[] = [
   branchOf('丁村党支部', '乙镇党委', '530602'),
   branchOf('戊村党支部', '甲镇党委', '532530'),
   branchOf('茶厂党支部', '甲镇党委', '532530'),
+  { name: '驻昆党总支', kind: 'FLOATING_ORG', above: '甲镇党委', county: '532530' },
+  branchOf('驻昆一支部', '驻昆党总支', '532530'),
 ]
 const posts = {
   branch: ['BRANCH_SECRETARY', '甲村党支部', '李阿普'],
@@ -149,8 +151,10 @@ test('what was worked out by hand stands on the papers', async () => {
         await somebody('罗有期', { bornOn }),
         to === null ? '省外党委' : node(committees[to] ?? ''),
       )
-      await approveTransfer(hands.sender, caseId)
-      if (wanted !== undefined) await stepAt(hands.sender, caseId, 'renew', { reason: '路远', wanted })
+      const first = await approveTransfer(hands.sender, caseId)
+      const { entries } = wanted === undefined ? first : await stepAt(hands.sender, caseId, 'renew', { reason: '路远', wanted })
+      const reckoning = { en: expect.stringContaining(`until ${dayInWords(gives.until, '').en}`) as string }
+      expect(entries.at(-1)?.answers).toMatchObject({ days: gives.days, validUntil: gives.until, age: gives.age, reckoning })
       const text = await textOf(hands.sender, caseId, 'issue')
       expect(text).toContain(`有效期${gives.days}天，至${inWords(gives.until)}`)
       expect(text).toContain(`，${gives.age}岁，`)
@@ -160,17 +164,20 @@ test('what was worked out by hand stands on the papers', async () => {
   const receipts = receiptVectors.map(({ arrivedOn, gives }) => ({
     day: arrivedOn,
     check: async () => {
-      const caseId = await openAt(hands.receiver, 'transfer-in', letterFrom('罗回执'))
-      await acceptTransfer(hands.receiver, caseId, node('丙村党支部'))
-      await sayArrived(hands.home, caseId)
-      expect(await textOf(hands.receiver, caseId, 'arrive')).toContain(`请在${inWords(gives)}前`)
-      await stepAt(hands.receiver, caseId, 'reply')
+      // In the county for which they were worked out.
+      const { sender: committee, branch } = hands
+      const caseId = await openAt(committee, 'transfer-in', letterFrom('罗回执'))
+      await acceptTransfer(committee, caseId, branch.at)
+      await sayArrived(branch, caseId)
+      expect(await textOf(committee, caseId, 'arrive')).toMatch(new RegExp(`于${inWords(arrivedOn)}到.+请在${inWords(gives)}前`))
+      await stepAt(committee, caseId, 'reply')
     },
   }))
   for (const { day, check } of [...letters, ...receipts].toSorted((a, b) => a.day.localeCompare(b.day))) {
     await on(day)
     await check()
   }
+  expect([letters.length, receipts.length]).toEqual([14, 3])
   await on('2026-10-12')
   expect(await radar(hands.province)).toMatchObject({ total: 0 })
 }, 120_000)
@@ -237,6 +244,14 @@ describe('inside the province', () => {
     const caseId = await askTransfer(forBranch, await somebody('陶正学'), node('乙镇党委'))
     await expect(approveTransfer(hands.sender, caseId)).rejects.toThrow('was refused')
     await stepAt(hands.department, caseId, 'decline', { reason: '请支部提出' })
+  })
+
+  test('nor does the secretary of a floating organisation above the branch: the committee does', async () => {
+    const above = { who: await place.signIn('BRANCH_SECRETARY', '驻昆党总支'), at: node('驻昆党总支') }
+    const branch = { who: await place.signIn('RECORDER', '驻昆一支部'), at: node('驻昆一支部') }
+    const caseId = await askTransfer(branch, await somebody('陶在昆', {}, '驻昆一支部'), node('乙镇党委'))
+    await expect(approveTransfer(above, caseId)).rejects.toThrow('was refused')
+    await stepAt(hands.sender, caseId, 'decline', { reason: '去向没有定' })
   })
 
   test('is refused only with a reason; what is sent back, late or expired is on the radar of both sides, and goes on with a new letter', async () => {
@@ -404,6 +419,19 @@ describe('beyond the province', () => {
     expect(await fileOf(receiver, coming)).toMatchObject({ letterNo: '44-9', receivedOn: today() })
   })
 
+  test.each([
+    { where: 'ARMY', addressee: '某部政治工作处' },
+    { ...drive.destination('中共义乌市委组织部'), province: '33' },
+  ])('a partner signs no receipt for a letter to $addressee', async (to) => {
+    const { branch, sender } = hands
+    const caseId = await openAt(branch, 'transfer', { member: await somebody('罗他处'), ...to, cause: 'WORK' })
+    await drive.confirmTransfer(branch, caseId)
+    const { number } = await approveTransfer(sender, caseId)
+    const receipt = { letterNo: `${number}-1`, name: '罗他处', receiver: '长安镇党委', receivedOn: today() }
+    await expect(takeIn(sender, await signed('yigongli-transfer-receipt+jws', receipt))).rejects.toThrow('NOT_FOUND')
+    await stepAt(sender, caseId, 'cancel', { reason: '不去了' })
+  })
+
   test('whoever has left by paper has no record and no post here', async () => {
     const member = await somebody('李南下')
     const own = await place.signIn('MEMBER', '甲村党支部', member)
@@ -459,11 +487,12 @@ describe('beyond the province', () => {
     const caseId = await askTransfer(hands.branch, await somebody('罗被盗'), '中共东莞市长安镇委员会')
     await approveTransfer(sender, caseId)
     const letter = await fileOf(sender, caseId)
-    const body = { purpose: 'PARTNER', kid: partner.kid, since: '2026-06-01T00:00:00+08:00', reason: '密钥被盗' } as const
+    const madeOn = today()
+    await on(addDays(madeOn, 2))
+    const body = { purpose: 'PARTNER', kid: partner.kid, since: `${addDays(madeOn, 1)}T12:00:00+08:00`, reason: '密钥被盗' } as const
     await agreed(second.who, () => province.who.call(withdrawKey, { params: { organisationId: province.at.id }, body }))
-    const madeOn = '2026-05-01'
     const forged = { ...letter, madeOn, name: '假党员', identityNumber: memberBody().identityNumber }
-    const receipt = { madeOn, letterNo: letter['letterNo'], name: '罗被盗', receiver: '长安镇党委', receivedOn: today() }
+    const receipt = { madeOn, letterNo: letter['letterNo'], name: '罗被盗', receiver: '长安镇党委', receivedOn: madeOn }
     await expect.soft(takeIn(receiver, await signed('yigongli-transfer+jws', forged))).rejects.toThrow('EXCHANGE_UNTRUSTED')
     await expect(takeIn(sender, await signed('yigongli-transfer-receipt+jws', receipt))).rejects.toThrow('EXCHANGE_UNTRUSTED')
   })

@@ -20,6 +20,7 @@ import {
   latestOf,
   type Member,
   mostOf,
+  isSentence,
   type Person,
   rounded,
   spotsIn,
@@ -50,6 +51,7 @@ export function knownFrom(shown: ReturnsOf<typeof getShown> | undefined, procedu
 
 /** One answer as people read it. */
 export function answerInWords({ type, options = {} }: Field<Carried>, value: unknown, say: Say): string {
+  if (isSentence(value)) return say(value)
   if (type === 'yes/no') return word(value === true ? 'shared.answer.yes' : 'shared.answer.no')
   if (type === 'money') return word('shared.answer.yuan', { amount: (Number(value) / 100).toFixed(2) })
   if (type === 'person') {
