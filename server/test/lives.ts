@@ -10,7 +10,7 @@ import { Dice, rosterOf } from '#members'
 import { setClock, sql } from '#platform'
 import type { Answers } from '#procedures'
 import { addDays, addMonths } from '#rules'
-import { type Admitting, apply, goOn, receiveBooks, settleAdmissions } from './admission.ts'
+import { type Admitting, apply, goOn, meetOn, receiveBooks, settleAdmissions, takeAdmissionStep } from './admission.ts'
 import { agreed } from './agreed.ts'
 import { assess, collect, nameClerks, remit } from './dues.ts'
 import { Life } from './livesModel.ts'
@@ -47,7 +47,7 @@ class Province {
   readonly living = [...branches]
   readonly merged = new Map<string, string>()
   readonly underWay = new Map<Life, { caseId: string; to: string }>()
-  readonly admissions = new Map<Life, { next: number; from: string; metOn?: string }>()
+  readonly admissions = new Map<Life, { next: number; from: string; metOn?: string; isExtended?: true }>()
   readonly people = new Map<string, { person: Person; since: string }>()
   readonly place: OpenTestHouse
   readonly dice: Dice
@@ -148,7 +148,7 @@ class Province {
     const answers = { member: { memberId, name }, what, ...(what === 'RIGHTS_REST' ? {} : { grounds: '已核实' }), ...more }
     const { id, state } = await recorder.call(cases.openCase, opening(branch, 'standing', answers))
     if (state === 'MEETING') {
-      await this.vote(at ?? '', `同意${name}退党`, true)
+      await this.vote(at ?? '', what === 'RESIGNED' ? `同意${name}退党` : `对${name}予以除名`, true)
       await takeIn(recorder, branch, id, 'voted')
     }
     if (state !== 'NOTED') await takeIn(admin, committee, id, 'approve')
@@ -173,7 +173,12 @@ class Province {
       this.end(life, on)
     } else if (this.underWay.has(life)) {
       // Nothing else happens on the way.
+    } else if (home === null && addMonths(from, 24) <= today && lot < 70) {
+      await this.change(life, 'REMOVED_LOST')
+      this.end(life)
     } else if (home === null) {
+      // Most are not heard of again.
+      if (lot >= 40) return
       await this.change(life, 'RESTORED')
       life.becomes(today, { home: life.branch })
     } else if (lot < 54) {
@@ -233,7 +238,12 @@ class Province {
     // After a move the new branch has a case of its own.
     const { items } = await office.secretary.call(listAdmissions, { params: { organisationId: office.branch.id } })
     const { id } = items.find(({ memberId }) => memberId === life.memberId) ?? expect.unreachable(`${life.name} is not in ${life.branch}`)
-    const shown = await goOn(office, id, 26, this.today)
+    let shown = await goOn(office, id, 23, this.today)
+    if (shown.next?.number === 23 && (shown.next.earliest?.day ?? '') <= this.today) {
+      const lot = this.dice.below(100)
+      if (lot < 15 || (lot < 45 && way.isExtended === undefined)) return this.holdBack(life, id, lot < 15)
+      shown = await goOn(office, id, 26, this.today)
+    }
     way.from = shown.next?.earliest?.day ?? ''
     way.next = shown.next?.number ?? 26
     const passed = (step: number) => before <= step && step < way.next
@@ -249,6 +259,18 @@ class Province {
       this.count('MADE_FULL')
     }
     if (way.next === 26) this.admissions.delete(life)
+  }
+
+  /** At the end of a probation the branch extends it, or cancels it: then the membership ends with the approval. */
+  async holdBack(life: Life, admissionId: string, cancels: boolean): Promise<void> {
+    const [name, settled] = [life.branch ?? '', { settledOn: this.today }]
+    const office = await this.office(name)
+    await meetOn(office, this.today, [cancels ? { admissionId, motion: 'CANCEL' } : { admissionId, motion: 'EXTEND', months: 6 }])
+    await takeAdmissionStep(office, admissionId, cancels ? 'disqualify' : 'extend', settled)
+    this.met(name)
+    if (cancels) this.end(life)
+    else this.admissions.set(life, { next: 22, from: '', isExtended: true })
+    this.count(cancels ? 'DISQUALIFIED' : 'probations extended')
   }
 
   async merge(): Promise<void> {
@@ -285,7 +307,7 @@ class Province {
     }
     for (let n = 0; n < histories; n += 1) {
       const [name, at] = [`和${String.fromCodePoint(0x4e00 + n)}生`, this.dice.of(branches)]
-      const life = n % 20 === 0 ? new Life(name, at) : await this.register(name, at)
+      const life = n % 10 === 0 ? new Life(name, at) : await this.register(name, at)
       this.lives.push(life)
       if (life.memberId !== '') await this.setBase(life, '2027-01')
       else {
@@ -300,6 +322,8 @@ class Province {
     const { dice } = this
     this.on(day > this.today ? day : this.today)
     for (const life of this.lives) if (life.branch !== null && life.stretches.length > 0 && dice.permille(45)) await this.befall(life)
+    // After two years of suspension something is decided.
+    for (const life of this.lives) if (life.isSuspended && addMonths(life.last.from, 24) <= this.today) await this.befall(life)
     await this.settle()
     // While the letters are on their way, and good.
     this.on(addDays(this.today, dice.below(9)))

@@ -30,6 +30,10 @@ export class Life {
     return this.stretches.at(-1) ?? { from: '', home: null, full: false }
   }
 
+  get isSuspended(): boolean {
+    return this.branch !== null && this.stretches.length > 0 && this.last.home === null
+  }
+
   becomes(from: string, change: Partial<Stretch>): void {
     this.stretches.push({ ...this.last, ...change, from })
   }
