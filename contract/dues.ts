@@ -13,6 +13,7 @@ export const entryKinds = vocabulary({
   VOLUNTARY: { zh: '自愿多交', en: 'Voluntary contribution' },
   RECEIVED: { zh: '下级上缴', en: 'Received from below' },
   ALLOTTED: { zh: '上级下拨', en: 'Allotted from above' },
+  CARRIED: { zh: '建账时的结余', en: 'Held when the book began' },
   REMITTED: { zh: '上缴', en: 'Remitted' },
   USED: { zh: '使用', en: 'Used' },
 })
@@ -115,15 +116,18 @@ const BankAccount = z.strictObject({
   number: z.string().regex(/^\d{8,32}$/, '账号是 8 到 32 位数字 / an account has 8 to 32 digits'),
 })
 
+/** Money sent from one book to another. */
 const Remittance = z.object({
   id: Id,
+  /** It goes down, and is there to be used. */
+  isAllotment: z.boolean(),
   number: z.string(),
   on: Day,
   from: z.string(),
   to: z.string(),
   fen: z.int(),
   central: z.int(),
-  /** What the superior says has arrived; null while it has said nothing. */
+  /** What the other side says has arrived; null while it has said nothing. */
   received: z.int().nullable(),
   note: z.string(),
 })
@@ -139,7 +143,9 @@ export const DuesBook = z.object({
   account: BankAccount.nullable(),
   /** Who could keep it, and who does. */
   officers: z.array(z.object({ accountId: Id, name: z.string(), keeps: z.boolean(), isMe: z.boolean() })),
-  superior: z.object({ name: z.string(), account: BankAccount.nullable() }),
+  superior: z.object({ name: z.string(), isCentre: z.boolean(), account: BankAccount.nullable() }),
+  /** Those who remit to it, and to whom it may allot. */
+  below: z.array(z.object({ id: Id, name: z.string() })),
   people: z.array(
     z.object({
       memberId: Id,
@@ -339,17 +345,21 @@ export const putEntry = operation({
   method: 'PUT',
   path: `${book}/entries/:entryId`,
   summary: {
-    zh: '记一笔：自愿多交、上缴、收到、下拨、使用，或冲销记错的',
-    en: 'Write a contribution, remittance, arrival, allotment or use, or reverse a mistake',
+    zh: '记一笔：自愿多交、上缴、收到、下拨、使用、建账时的结余，或冲销记错的',
+    en: 'Write a contribution, remittance, arrival, allotment, use or what was held before, or reverse a mistake',
   },
   access: keeping,
   params: idParams('organisationId', 'entryId'),
   body: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('VOLUNTARY'), memberId: Id, fen: Amount }),
     z.strictObject({ kind: z.literal('REMITTED'), fen: Amount }),
+    /** Of a remittance, or of an allotment. */
     z.strictObject({ kind: z.literal('RECEIVED'), remittanceId: Id, fen: Fen, note: Reason.optional() }),
+    /** From the centre alone, which has no book here. */
     z.strictObject({ kind: z.literal('ALLOTTED'), fen: Amount, note: Reason }),
-    z.strictObject({ kind: z.literal('USED'), use: z.enum(uses), fen: Amount, note: Reason }),
+    z.strictObject({ kind: z.literal('CARRIED'), fen: Amount, note: Reason }),
+    /** `toId`: who gets an allotment. */
+    z.strictObject({ kind: z.literal('USED'), use: z.enum(uses), toId: Id.optional(), fen: Amount, note: Reason }),
     z.strictObject({ kind: z.literal('REVERSAL'), entryId: Id, note: Reason }),
   ]),
   returns: DuesEntry,

@@ -81,6 +81,16 @@ export async function findSuperior(ctx: Context, node: Node): Promise<Node | und
   return nearest === undefined ? undefined : findNode(ctx, nearest.id)
 }
 
+/** Those whose nearest committee this is. */
+export const booksBelow = (ctx: Context, node: Node): Promise<Shown['below']> =>
+  ctx.query(sql<Shown['below'][number]>`
+    with recursive below as (
+      select id, kind, short_name from organisations.organisation where parent_id = ${node.id} and dissolved_on is null and ${!collects(node)}
+      union all
+      select o.id, o.kind, o.short_name from below b join organisations.organisation o on o.parent_id = b.id
+      where b.kind <> all(${receiving}::text[]) and o.dissolved_on is null)
+    select id, short_name as name from below where kind = any(${[...collecting, ...receiving]}::text[]) order by 2, 1`)
+
 export const centre = '中央组织部'
 
 /** The accounts of the members of a branch. */

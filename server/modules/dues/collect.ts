@@ -5,6 +5,7 @@ import { accountsOf, type Context, DomainError, hashOf, idOf, type Node, notify,
 import { addMonths, count, inYuan, monthsInWords, toPay, type When } from '#rules'
 import { type Account, accountsAt, refuseAhead, takeAccounts, whenAt } from './accounts.ts'
 import { listEntries, type NewEntry, recordEntries } from './entries.ts'
+import { holdLiving } from './follow.ts'
 
 type Asked = BodyOf<typeof putCollection>
 
@@ -65,6 +66,7 @@ async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until
  * @throws DomainError NOT_ON_ROSTER, PAID_LATE, TOO_FAR_AHEAD, ADVANCED, DATES_DISAGREE, ID_TAKEN
  */
 export async function collect(ctx: Context, branch: Node, batchId: string, asked: Asked): Promise<ReturnsOf<typeof putCollection>> {
+  await holdLiving(ctx, branch)
   const today = whenAt(ctx, branch)
   await refuseOccasion(ctx, branch, asked, today)
   const { way, gatheringId, reason, on: onDay = today.on } = asked

@@ -25,14 +25,21 @@ import { signForTest } from './providers.ts'
 
 const below = (name: string, kind: Planted['kind'] = 'BRANCH'): Planted => ({ name, kind, above: '甲镇党委', county: '532530' })
 const elsewhere = '丙村党支部'
-const names = Array.from({ length: 12 }, (_, n) => `第${n}党支部`)
+const names = Array.from({ length: 14 }, (_, n) => `第${n}党支部`)
+const secondTown: Planted[] = [
+  { ...below('丁镇党委', 'GRASSROOTS_COMMITTEE'), above: '甲县委' },
+  { ...below('丁村党总支', 'GENERAL_BRANCH'), above: '丁镇党委' },
+  { ...below('丁村党支部'), above: '丁村党总支' },
+]
 let home: OpenTestHouse
 let town: Node
 let admin: Person
 
 beforeAll(async () => {
   setClock(new Date(`${payingOn}T09:00:00+08:00`))
-  home = await openTestHouse([...smallTree, ...names.map((name) => below(name)), below('临时党支部', 'TEMP_BRANCH')], { demo: true })
+  home = await openTestHouse([...smallTree, ...names.map((name) => below(name)), below('临时党支部', 'TEMP_BRANCH'), ...secondTown], {
+    demo: true,
+  })
   town = home.node('甲镇党委')
   admin = await home.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
 })
@@ -64,6 +71,15 @@ const told = async ({ accountId }: Person) =>
       ctx.query(sql<{ zh: string }>`select title->>'zh' as zh from platform.notification where account_id = ${accountId}`),
     )
   ).map(({ zh }) => zh)
+async function reorganise({ id }: Node, change: BodyIn<typeof putChange>['change']) {
+  const [department, other] = [
+    await home.signIn('ORG_DEPARTMENT', '甲县委'),
+    await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '王五' }),
+  ]
+  const params = { organisationId: id, changeId: randomUUID() }
+  const body = { documentNo: `甲组${id.slice(-4)}号`, decidedOn: payingOn, effectiveOn: payingOn, change }
+  return agreed(other, () => department.call(putChange, { params, body }))
+}
 const fen = (yuan: string) => fenOf(yuan) ?? null
 
 describe('what was worked out by hand stands on the receipt', () => {
@@ -310,15 +326,7 @@ test('a branch that is merged hands over its book and its open months; with mone
   await collect(from.clerk, from.branch, [from.one], { until: '2026-04' })
   const { id: remittanceId } = await writeEntry(from.clerk, from.branch, { kind: 'REMITTED', fen: 1500 })
   await collect(from.clerk, from.branch, [from.one], { until: '2026-05' })
-  const [department, other] = [
-    await home.signIn('ORG_DEPARTMENT', '甲县委'),
-    await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '王五' }),
-  ]
-  const decide = (change: BodyIn<typeof putChange>['change']) => {
-    const params = { ...from.at, changeId: randomUUID() }
-    const body = { documentNo: '甲组〔2026〕1号', decidedOn: payingOn, effectiveOn: payingOn, change }
-    return agreed(other, () => department.call(putChange, { params, body }))
-  }
+  const decide = (change: BodyIn<typeof putChange>['change']) => reorganise(from.branch, change)
   await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
   // A temporary branch has no book that could take it.
   await expect(decide({ kind: 'MERGE', into: home.node('临时党支部').id })).rejects.toThrow('临时党支部')
@@ -327,6 +335,59 @@ test('a branch that is merged hands over its book and its open months; with mone
   await writeEntry(admin, town, { kind: 'RECEIVED', remittanceId, fen: 1400, note: '少一元' })
   expect(await collect(into.clerk, into.branch, [from.one])).toMatchObject([{ fen: 1500 }])
   expect(await remit(into.clerk, into.branch, admin, town)).toBe(100 + 1500 + 1500)
+})
+
+test('nothing is dissolved while a sum is unchecked, and what a provider tells afterwards is written in a book that is kept', async () => {
+  const [gone, next, last] = [await newBranch(2), await newBranch(1), await newBranch(1)]
+  const payers = [gone.member, await home.signIn('MEMBER', gone.branch, { name: '李建国', memberId: gone.two }), next.member]
+  for (const { clerk, branch, ids } of [gone, next]) for (const id of ids) await assess(clerk, branch, id, { fen: 300_000 })
+  const notices = []
+  for (const payer of payers) {
+    const orderId = randomUUID()
+    await payer.call(contract.putMyOrder, { params: { orderId }, body: { provider: 'test', until: '2026-06', fen: 1500 } })
+    notices.push({ params: { code: 'test' }, body: signForTest(home.house.services, { orderId, fen: 1500, reference: orderId }) })
+  }
+  await collect(gone.clerk, gone.branch, [gone.one])
+  const { id: remittanceId } = await writeEntry(gone.clerk, gone.branch, { kind: 'REMITTED', fen: 1500 })
+  await admin.call(transferMember, {
+    params: { organisationId: town.id, memberId: gone.one },
+    body: { branchId: last.branch.id, since: payingOn },
+  })
+  await home.inside((ctx) => changeStanding(ctx, home.house.services, town.county, gone.two, { kind: 'DIED', on: payingOn, paper: '' }))
+  await expect(reorganise(gone.branch, { kind: 'DISSOLVE' })).rejects.toThrow('交给甲镇党委的党费没有核对')
+  const { id: entryId } = await writeEntry(admin, town, { kind: 'RECEIVED', remittanceId, fen: 1500 })
+  await reorganise(gone.branch, { kind: 'DISSOLVE' })
+  await expect(writeEntry(admin, town, { kind: 'REVERSAL', entryId, note: '看错' })).rejects.toThrow('对方已经撤销')
+  await reorganise(next.branch, { kind: 'MERGE', into: last.branch.id })
+  const before = (await bookOf(admin, town)).money?.balance ?? 0
+  for (const notice of [...notices, ...notices]) await home.stranger.call(contract.tellPaid, notice)
+  expect([(await bookOf(last.clerk, last.branch)).money?.toRemit, (await bookOf(admin, town)).money?.balance]).toEqual([
+    3000,
+    before + 1500,
+  ])
+})
+
+test('an allotment is written by who gives it and checked by who gets it, so that both books agree', async () => {
+  const { branch, clerk, refused } = await newBranch(1, {}, '丁村党支部')
+  const committee = home.node('丁镇党委')
+  const giver = await home.signIn('COMMITTEE_ADMIN', committee)
+  expect(await refused({ kind: 'ALLOTTED', fen: 5000, note: '自己记的' })).toBe('KIND_NOT_APPLICABLE')
+  const held = { kind: 'CARRIED', fen: 5000, note: '对账单' } as const
+  await writeEntry(giver, committee, held)
+  await expect(writeEntry(giver, committee, held)).rejects.toThrow('只记一次')
+  const allotment = { kind: 'USED', use: 'ALLOTMENT', fen: 5000, note: '订报' } as const
+  for (const toId of [undefined, town.id]) await expect(writeEntry(giver, committee, { ...allotment, toId })).rejects.toThrow('body.toId')
+  const { id: remittanceId } = await writeEntry(giver, committee, { ...allotment, toId: branch.id })
+  expect(await tasks(clerk)).toContain('allotted')
+  expect(await refused({ kind: 'RECEIVED', remittanceId, fen: 5001, note: '多了' })).toBe('NOT_THE_AMOUNT')
+  const both = async () => [(await bookOf(giver, committee)).money?.toUse, (await bookOf(clerk, branch)).money?.toUse]
+  const { id: entryId } = await writeEntry(clerk, branch, { kind: 'RECEIVED', remittanceId, fen: 4999, note: '少一分' })
+  expect([await both(), await tasks(clerk), await told(giver)]).toEqual([[1, 4999], ['assess'], ['丁村党支部核对下拨的党费，有情况要看']])
+  await expect(writeEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })).rejects.toThrow('已经核对过')
+  await writeEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '数错了' })
+  expect(await both()).toEqual([0, 0])
+  await writeEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })
+  expect([await both(), await tasks(clerk)]).toEqual([[5000, 0], ['assess']])
 })
 
 // The last: it moves the clock.
@@ -365,7 +426,8 @@ test('remitted and checked to the fen, used, published in January, and set again
   expect(await remit(clerk, branch, admin, town)).toBe(1)
   expect((await bookOf(admin, town)).money).toMatchObject({ balance: before + 103_040, central: 100_000, toUse: before + 3040 })
   expect(await tasks(admin)).toEqual(['remit'])
-  await writeEntry(clerk, branch, { kind: 'ALLOTTED', fen: 2000, note: '镇党委下拨' })
+  const allotted = await writeEntry(admin, town, { kind: 'USED', use: 'ALLOTMENT', toId: branch.id, fen: 2000, note: '订报' })
+  await writeEntry(clerk, branch, { kind: 'RECEIVED', remittanceId: allotted.id, fen: 2000 })
   await writeEntry(clerk, branch, { kind: 'USED', use: 'MATERIAL', fen: 1250, note: '订报' })
 
   const book = await new exceljs.Workbook().xlsx.load((await clerk.call(contract.getLedger, year)) as ArrayBuffer)
@@ -384,8 +446,10 @@ test('remitted and checked to the fen, used, published in January, and set again
     { year: 2026, withheld: true, kinds: { DUES: 0, VOLUNTARY: 0, REMITTED: 0, ALLOTTED: 2000 }, uses: { MATERIAL: 1250 }, closing: 750 },
     expect.not.stringMatching(/30\.40|建国/),
   ])
+  expect(await tasks(later)).not.toContain('publish')
   for (const memberId of ids.slice(1)) await assess(later, branch, memberId, { fen: 200_000, from: '2026-06', reason: '有了工资' })
   await collect(later, branch, ids, { until: '2026-06', on: '2026-12-31' })
+  expect(await tasks(later)).toContain('publish')
   expect(await published()).toMatchObject([
     { withheld: false, opening: 0, kinds: { DUES: 5000, VOLUNTARY: 100_000, REMITTED: 103_040 }, closing: 750 + 2 * 980 },
     expect.stringMatching(/收入：党费50\.00.*结余27\.10/),

@@ -56,17 +56,19 @@ export async function recordEntries(
 }
 
 /**
- * SQL: what moved the money of a book. Its own entries, and where the superior found another sum than was remitted, the difference: so what is short
- * by one 分 is still to be remitted, and both books agree.
+ * SQL: what moved the money of a book. Its own entries, and where the other side found another sum than was remitted or allotted, the difference: so
+ * what is short by one 分 is still here, and both books agree.
  */
 export const linesOf = (organisationId: string): RawBuilder<unknown> => sql`
   select id, place, on_day, kind, fen, central, use from dues.entry where organisation_id = ${organisationId}
   union all
-  select r.id, r.place, r.on_day, 'REMITTED', r.fen - s.sign * m.fen, r.central - s.sign * m.central, null
+  select r.id, r.place, r.on_day, m.kind, r.fen - s.sign * m.fen, r.central - s.sign * m.central, m.use
   from dues.entry r join dues.entry m on m.id = r.about_id, lateral (select case when r.reverses is null then 1 else -1 end as sign) s
-  where r.other_id = ${organisationId} and r.kind = 'RECEIVED' and r.fen <> s.sign * m.fen`
+  where r.other_id = ${organisationId} and r.fen <> s.sign * m.fen`
 
 export const goesOut = (kind: Entry['kind']): boolean => kind === 'REMITTED' || kind === 'USED'
+
+export const noSums = () => Object.fromEntries(entryKinds.map((kind) => [kind, 0])) as Figures['kinds']
 
 /** Sums of a book from one day to another, and what it held before and after. `central` is what came in for the centre. */
 export async function figuresOf(
@@ -78,7 +80,7 @@ export async function figuresOf(
   const rows = await ctx.query(sql<Pick<Entry, 'kind' | 'use' | 'fen' | 'central'> & { isBefore: boolean }>`
     select kind, use, on_day < ${first}::date as is_before, sum(fen)::float8 as fen, sum(central)::float8 as central
     from (${linesOf(organisationId)}) l where on_day <= ${last}::date group by 1, 2, 3`)
-  const kinds = Object.fromEntries(entryKinds.map((kind) => [kind, 0])) as Figures['kinds']
+  const kinds = noSums()
   const figures = { opening: 0, kinds, uses: {} as Figures['uses'], central: 0, closing: 0, centralLeft: 0 }
   for (const { kind, use, isBefore, fen, central } of rows) {
     const sign = goesOut(kind) ? -1 : 1
@@ -95,19 +97,22 @@ export async function figuresOf(
   return figures
 }
 
+/** What a branch has that it need not remit. */
+export const leftToUse = (kinds: Figures['kinds']): number => kinds.CARRIED + kinds.ALLOTTED - kinds.USED
+
 /** A branch remits all that it collects, and uses only what was allotted to it. A committee keeps a share, but nothing of the centre's. */
 export async function moneyOf(ctx: Context, organisationId: string, collects: boolean): Promise<NonNullable<Book['money']>> {
   const { kinds, closing: balance, centralLeft } = await figuresOf(ctx, organisationId)
   const central = Math.max(0, centralLeft)
-  const toUse = collects ? kinds.ALLOTTED - kinds.USED : balance - central
+  const toUse = collects ? leftToUse(kinds) : balance - central
   return { balance, central, toUse, toRemit: balance - toUse }
 }
 
-/** Remittances that stand, each with what the superior said of it: all that wait, and the latest of the others. @param which about `e` */
+/** Remittances and allotments that stand, each with what the other side said of it: all that wait, and the latest of the others. @param which about `e` */
 export const listRemittances = (ctx: Context, which: RawBuilder<unknown>): Promise<Book['remitted']> =>
   ctx.query(sql<Book['remitted'][number]>`
-    select e.id, ${number} as number, e.on_day as "on", e.organisation_name as "from", e.name as "to", e.fen::float8, e.central::float8,
+    select e.id, e.kind = 'USED' as is_allotment, ${number} as number, e.on_day as "on", e.organisation_name as "from", e.name as "to", e.fen::float8, e.central::float8,
       r.fen::float8 as received, coalesce(r.note, '') as note
     from dues.entry e left join dues.entry r on r.about_id = e.id and r.reverses is null and not ${isReversed('r')}
-    where ${which} and e.kind = 'REMITTED' and e.reverses is null and not ${isReversed('e')}
+    where ${which} and (e.kind = 'REMITTED' or e.kind = 'USED' and e.other_id is not null) and e.reverses is null and not ${isReversed('e')}
     order by r.id is not null, e.place desc limit 200`)

@@ -2,11 +2,12 @@
 import type { putMyOrder } from '#contract/dues'
 import type { BodyOf } from '#contract/operation'
 import { findNode } from '#organisations'
-import { cannot, type Context, DomainError, hashOf, inNameOf, insert, type Services, sql, wrong } from '#platform'
+import { cannot, type Context, DomainError, hashOf, inNameOf, insert, type Node, type Services, sql, wrong } from '#platform'
 import { inYuan, type MonthPart, toPay } from '#rules'
 import { findAccount, holdAccounts, refuseAhead, whenAt } from './accounts.ts'
-import { collects, keepsNone } from './clerks.ts'
+import { collects, committeesAbove, keepsNone } from './clerks.ts'
 import { recordEntries } from './entries.ts'
+import { holdKeeper } from './follow.ts'
 import { providersOf, type Signed, signForTest } from './providers.ts'
 
 /** @returns where it is paid @throws DomainError NOT_FOUND, NO_PROVIDER, NOT_THE_AMOUNT, PAID_LATE, TOO_FAR_AHEAD, ID_TAKEN */
@@ -48,15 +49,26 @@ export async function order(ctx: Context, services: Services, id: string, asked:
 }
 
 interface Order {
-  county: string
   organisationId: string
-  path: string
-  organisationName: string
   memberId: string
   name: string
   accountId: string
   fen: number
   months: MonthPart[]
+}
+
+/** The book that the order was for. Where that is dissolved: the member's present one, or else that of the committee to which it would have been remitted. */
+async function bookFor(ctx: Context, organisationId: string, memberId: string): Promise<Node> {
+  const ordered = await holdKeeper(ctx, organisationId)
+  if (ordered !== undefined) return ordered
+  const [account, dissolved] = await Promise.all([findAccount(ctx, memberId), findNode(ctx, organisationId)])
+  const home = account?.isAtHome === true ? await holdKeeper(ctx, account.organisationId) : undefined
+  if (home !== undefined && collects(home)) return home
+  for (const { id } of dissolved === undefined ? [] : await committeesAbove(ctx, dissolved)) {
+    const committee = await holdKeeper(ctx, id)
+    if (committee !== undefined) return committee
+  }
+  throw new DomainError('NOT_FOUND')
 }
 
 /**
@@ -70,9 +82,11 @@ export async function takeNotice(ctx: Context, services: Services, code: string,
   const paid = provider.read(notice)
   if (paid === undefined) throw wrong('NOT_SIGNED', 'body.signature', '签名不对。', 'The signature is not right.')
   const { orderId: record, reference } = paid
-  const { accountId, memberId, name, fen, months, ...book } = await ctx.as({ ...ctx.caller, account: null, post: null, record }, (part) =>
-    part.get(sql<Order>`
-      select county, organisation_id, path, organisation_name, member_id, name, account_id, fen::float8, months
+  const { accountId, memberId, name, fen, months, organisationId } = await ctx.as(
+    { ...ctx.caller, account: null, post: null, record },
+    (part) =>
+      part.get(sql<Order>`
+      select organisation_id, member_id, name, account_id, fen::float8, months
       from dues.order where id = ${record} and provider = ${code}`),
   )
   if (paid.fen !== fen) throw wrong('NOT_THE_AMOUNT', 'body.message', '金额和订单不符。', 'That is not the amount of the order.')
@@ -84,7 +98,7 @@ export async function takeNotice(ctx: Context, services: Services, code: string,
     if (before !== undefined)
       throw cannot('ID_TAKEN', '这张订单已经付过，请把这一笔退回。', 'This order was paid by another payment; refund this one.')
     const note = `${provider.words.zh} ${reference}`
-    await recordEntries(own, { ...book, id: book.organisationId, name: book.organisationName }, [
+    await recordEntries(own, await bookFor(own, organisationId, memberId), [
       { id: record, kind: 'DUES', fen, memberId, name, months, way: 'ONLINE', note, contentHash },
     ])
   })

@@ -12,8 +12,9 @@ const titles: Record<Entry['kind'], readonly [title: string, other: string]> = {
   VOLUNTARY: ['党费收据（自愿多交）', '交费党员'],
   RECEIVED: ['党费收据（下级上缴）', '上缴单位'],
   REMITTED: ['党费上缴单', '收款单位'],
-  ALLOTTED: ['党费下拨入账单', ''],
-  USED: ['党费使用凭单', ''],
+  ALLOTTED: ['党费下拨入账单', '下拨单位'],
+  CARRIED: ['党费结余入账单', ''],
+  USED: ['党费使用凭单', '收款单位'],
 }
 
 const facts = (rows: readonly (readonly [string, string])[]) =>
@@ -123,7 +124,9 @@ export async function readLedger(ctx: Context, node: Node, year: string) {
   const inYear = sql`(${linesOf(node.id)}) l where on_day between ${first}::date and ${last}::date`
   const [{ opening, closing }, moved, entries] = await Promise.all([
     figuresOf(ctx, node.id, first, last),
-    ctx.query(sql<Pick<Entry, 'id' | 'kind' | 'fen' | 'central'>>`select id, kind, fen::float8, central::float8 from ${inYear}`),
+    ctx.query(
+      sql<Pick<Entry, 'id' | 'kind' | 'use' | 'fen' | 'central'>>`select id, kind, use, fen::float8, central::float8 from ${inYear}`,
+    ),
     listEntries(ctx, sql`e.id in (select id from ${inYear})`),
   ])
   const own = new Map(moved.map((line) => [line.id, line]))
@@ -131,7 +134,7 @@ export async function readLedger(ctx: Context, node: Node, year: string) {
   const lines = entries.toReversed().map((entry): Line => {
     const line = { ...entry, ...own.get(entry.id) }
     balance += goesOut(line.kind) ? -line.fen : line.fen
-    return { ...line, balance, ...(line.kind !== entry.kind && { name: entry.organisationName, note: `上级核对的差额：${entry.note}` }) }
+    return { ...line, balance, ...(line.kind !== entry.kind && { name: entry.organisationName, note: `对方核对的差额：${entry.note}` }) }
   })
   const about = [
     `${node.name}　${year}年党费台账`,

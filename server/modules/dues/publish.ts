@@ -7,7 +7,7 @@ import { cannot, type Context, inTurn, insert, type Node, sql, tell } from '#pla
 import { count, fixedDues } from '#rules'
 import { whenAt } from './accounts.ts'
 import { collects, everybodyAt } from './clerks.ts'
-import { type Figures, figuresOf } from './entries.ts'
+import { type Figures, figuresOf, leftToUse, noSums } from './entries.ts'
 
 export type Publication = z.output<typeof DuesPublication>
 type Told = Figures & Pick<Publication, 'withheld'>
@@ -18,7 +18,7 @@ export async function listPublications(ctx: Context, organisationIds: readonly s
     select distinct on (p.year, o.n) ${nameOf(sql`o.id`)} as "organisationName", p.year, p.on_day as "on", p.by_name, p.figures
     from unnest(${organisationIds}::uuid[]) with ordinality o(id, n) join dues.publication p on p.organisation_id = o.id
     order by p.year desc, o.n, p.place desc limit 20`)
-  return rows.map(({ figures, ...rest }) => ({ ...rest, ...figures }))
+  return rows.map(({ figures, ...rest }) => ({ ...rest, ...figures, kinds: { ...noSums(), ...figures.kinds } }))
 }
 
 const within = (year: number) => sql`on_day between ${`${year}-01-01`}::date and ${`${year}-12-31`}::date`
@@ -36,10 +36,17 @@ async function toTell(ctx: Context, node: Node, year: number): Promise<Told> {
   const earners = await ctx.query(sql`
     select distinct member_id from dues.entry e, jsonb_to_recordset(e.months) as p(month text, fen bigint)
     where organisation_id = ${node.id} and ${within(year)} group by member_id, p.month having sum(p.fen) > ${fixedDues(when).most}`)
-  if (earners.length === 0 || earners.length >= count('FEE-PUBLISH', 'min', when)) return { ...figures, withheld: false }
+  if (!collects(node) || earners.length === 0 || earners.length >= count('FEE-PUBLISH', 'min', when)) return { ...figures, withheld: false }
   const before = (await figuresOf(ctx, node.id, undefined, `${year - 1}-12-31`)).kinds
-  const [opening, kinds] = [before.ALLOTTED - before.USED, { ...figures.kinds, DUES: 0, VOLUNTARY: 0, REMITTED: 0 }]
-  return { ...figures, withheld: true, opening, kinds, central: 0, closing: opening + kinds.ALLOTTED - kinds.USED }
+  const [opening, kinds] = [leftToUse(before), { ...figures.kinds, DUES: 0, VOLUNTARY: 0, REMITTED: 0 }]
+  return { ...figures, withheld: true, opening, kinds, central: 0, closing: opening + leftToUse(kinds) }
+}
+
+/** Have the members been told this year since it ended, and as it stands now? Money may be written down with a day inside it afterwards. */
+export async function isTold(ctx: Context, node: Node, year: number): Promise<boolean> {
+  const last = (await listPublications(ctx, [node.id])).find((each) => each.year === year)
+  if (last === undefined || last.on <= `${year}-12-31`) return false
+  return isDeepStrictEqual(last, { ...last, ...(await toTell(ctx, node, year)) })
 }
 
 /** The same figures again change nothing, unless the year has ended since. @throws DomainError NOTHING_ON_RECORD */

@@ -6,7 +6,7 @@ import { findNode } from '#organisations'
 import { type Context, type Node, type Secrets, type Services, sql } from '#platform'
 import { accountsAt, findAccount, present } from './accounts.ts'
 import { proposalsFor } from './assess.ts'
-import { centre, collects, committeesAbove, findSuperior, readBook } from './clerks.ts'
+import { booksBelow, centre, collects, committeesAbove, findSuperior, readBook } from './clerks.ts'
 import { listEntries, listRemittances, moneyOf } from './entries.ts'
 import { providersOf } from './providers.ts'
 import { listPublications } from './publish.ts'
@@ -54,14 +54,20 @@ export async function showBook(ctx: Context, secrets: Secrets, node: Node): Prom
     listPublications(ctx, [node.id]),
     above === undefined ? undefined : readBook(ctx, above),
   ])
-  const shown = { ...book, people, publications, superior: { name: above?.name ?? centre, account: theirs?.account ?? null } }
+  const shown = {
+    ...book,
+    people,
+    publications,
+    superior: { name: above?.name ?? centre, isCentre: above === undefined, account: theirs?.account ?? null },
+  }
   ctx.audit({ operation: 'dues.getBook', county: node.county, subjectId: node.id, rows: people.length })
-  if (!book.keeps) return { ...shown, money: null, entries: [], remitted: [], incoming: [] }
-  const [money, entries, remitted, incoming] = await Promise.all([
+  if (!book.keeps) return { ...shown, money: null, entries: [], remitted: [], incoming: [], below: [] }
+  const [money, entries, remitted, incoming, below] = await Promise.all([
     moneyOf(ctx, node.id, book.collects),
     listEntries(ctx, sql`e.organisation_id = ${node.id}`, 200),
     listRemittances(ctx, sql`e.organisation_id = ${node.id}`),
     listRemittances(ctx, sql`e.other_id = ${node.id}`),
+    booksBelow(ctx, node),
   ])
-  return { ...shown, money, entries, remitted, incoming }
+  return { ...shown, money, entries, remitted, incoming, below }
 }

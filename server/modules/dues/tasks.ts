@@ -7,7 +7,7 @@ import { type Account, accountsAt, findAccount, thisMonth } from './accounts.ts'
 import { isAssessed } from './assess.ts'
 import { type Book, collects, hasBook, readBook } from './clerks.ts'
 import { figuresOf, listRemittances, moneyOf } from './entries.ts'
-import { hasEntries, listPublications } from './publish.ts'
+import { hasEntries, isTold } from './publish.ts'
 
 type Said = Pick<Task, 'title' | 'note' | 'act' | 'href'> & Partial<Pick<Task, 'since' | 'due'>> & { what: string }
 
@@ -83,23 +83,30 @@ const toSend = (fen: number): Said => ({
 })
 
 async function ofCommittee(ctx: Context, node: Node): Promise<Said[]> {
-  const [incoming, { central }] = await Promise.all([listRemittances(ctx, sql`e.other_id = ${node.id}`), moneyOf(ctx, node.id, false)])
-  const waiting = incoming.filter(({ received }) => received === null)
-  const toCheck: Said = {
-    what: 'receive',
-    title: say(`核对上缴的党费：${waiting.length}笔`, `Check remitted dues: ${waiting.length}`),
-    note: say('对照银行到账或现金，相符的按一下就行。', 'Compare with the bank or the cash; one press where they agree.'),
-    act: say('去核对', 'Check'),
-    href: '/dues/book?part=money',
-    since: waiting.at(-1)?.on ?? null,
-  }
-  return [...(waiting.length > 0 ? [toCheck] : []), ...(central > 0 ? [toSend(central)] : [])]
+  const { central } = await moneyOf(ctx, node.id, false)
+  return central > 0 ? [toSend(central)] : []
+}
+
+async function toCheck(ctx: Context, node: Node): Promise<Said[]> {
+  const waiting = (await listRemittances(ctx, sql`e.other_id = ${node.id}`)).filter(({ received }) => received === null)
+  return Array.from(
+    Map.groupBy(waiting, ({ isAllotment }) => isAllotment),
+    ([isAllotment, some]) => ({
+      what: isAllotment ? 'allotted' : 'receive',
+      title: isAllotment
+        ? say(`核对上级下拨的党费：${some.length}笔`, `Check allotted dues: ${some.length}`)
+        : say(`核对上缴的党费：${some.length}笔`, `Check remitted dues: ${some.length}`),
+      note: say('对照银行到账或现金，相符的按一下就行。', 'Compare with the bank or the cash; one press where they agree.'),
+      act: say('去核对', 'Check'),
+      href: '/dues/book?part=money',
+      since: some.at(-1)?.on ?? null,
+    }),
+  )
 }
 
 async function toPublish(ctx: Context, node: Node): Promise<Said[]> {
   const last = Number(thisMonth(ctx).slice(0, 4)) - 1
-  const isTold = (await listPublications(ctx, [node.id])).some(({ year, on }) => year === last && on > `${last}-12-31`)
-  if (isTold || !(await hasEntries(ctx, node, last))) return []
+  if (!(await hasEntries(ctx, node, last)) || (await isTold(ctx, node, last))) return []
   return [
     {
       what: 'publish',
@@ -119,13 +126,16 @@ async function ofOffice(ctx: Context, node: Node): Promise<Said[]> {
         where m.county = ${node.county} and m.organisation_id = ${node.id}) as is_kept`)
   if (!isKept) return []
   const book = await readBook(ctx, node)
-  if (book.keeps) return [...(await (book.collects ? ofBranch(ctx, node, book) : ofCommittee(ctx, node))), ...(await toPublish(ctx, node))]
+  if (book.keeps)
+    return (
+      await Promise.all([toCheck(ctx, node), book.collects ? ofBranch(ctx, node, book) : ofCommittee(ctx, node), toPublish(ctx, node)])
+    ).flat()
   if (book.clerks.length > 0) return []
   return [
     {
       what: 'name',
       title: say('定下支部由谁管党费', 'Say who keeps the dues of the branch'),
-      note: say('这里有党员的党费账，现在没有人管。', 'Dues of members are on record here, and nobody keeps them.'),
+      note: say('这里有党费账，现在没有人管。', 'Dues are on record here, and nobody keeps them.'),
       act: say('去定人', 'Name a clerk'),
       href: '/dues/book',
     },

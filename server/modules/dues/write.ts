@@ -1,13 +1,14 @@
-/** Single entries: a contribution, a remittance and its arrival, an allotment, a use, and the reversal of a mistake. */
+/** Single entries: a contribution, a remittance or allotment and its arrival, a use, what was held before, and the reversal of a mistake. */
 import type { putEntry } from '#contract/dues'
 import type { BodyOf } from '#contract/operation'
 import { findNode } from '#organisations'
 import { cannot, type Context, DomainError, hashOf, inTurn, type Node, sql, tell, wrong } from '#platform'
 import { inYuan, voluntaryDues } from '#rules'
 import { holdAccounts, takeAccounts, whenAt } from './accounts.ts'
-import { centre, collects, findSuperior, readBook } from './clerks.ts'
+import { booksBelow, centre, collects, findSuperior, readBook } from './clerks.ts'
 import { tellPayers } from './collect.ts'
-import { type Entry, getEntry, listRemittances, moneyOf, type NewEntry, recordEntries } from './entries.ts'
+import { type Entry, figuresOf, getEntry, listRemittances, moneyOf, type NewEntry, recordEntries } from './entries.ts'
+import { holdKeeper, holdLiving } from './follow.ts'
 
 type Asked = BodyOf<typeof putEntry>
 type Of<Kind> = Extract<Asked, { kind: Kind }>
@@ -17,6 +18,19 @@ const notTheAmount = (zh: string, en: string) => wrong('NOT_THE_AMOUNT', 'body.f
 
 /** Both sides of a remittance write one after the other. */
 const holdRemittance = (ctx: Context, id: string) => inTurn(ctx, `remittance ${id}`)
+
+const otherOf = ({ id, path, name }: Node) => ({ otherId: id, otherPath: path, name })
+
+/** @throws DomainError WRONG_STATE when the sender was dissolved: a difference would stand in a book that nobody keeps */
+async function senderOf(ctx: Context, id: string): Promise<Node> {
+  const sender = await holdKeeper(ctx, id)
+  if (sender !== undefined) return sender
+  throw cannot(
+    'WRONG_STATE',
+    '对方已经撤销，账已结清，这一笔不能再改。有出入的请报告上级党委。',
+    'The sender was dissolved and its book is settled, so this stays. Report a difference to the superior.',
+  )
+}
 
 async function contribution(ctx: Context, node: Node, { memberId, fen }: Of<'VOLUNTARY'>): Promise<Content> {
   const [giver] = await takeAccounts(ctx, node, [{ memberId }], () => 'body')
@@ -32,15 +46,14 @@ async function remittance(ctx: Context, node: Node, { fen }: Of<'REMITTED'>): Pr
       `A branch remits all that it has collected: ${inYuan(toRemit)} yuan by now.`,
     )
   if (!collects(node) && fen > balance) throw notTheAmount(`账上只有${inYuan(balance)}元。`, `The book holds only ${inYuan(balance)} yuan.`)
-  const to = { otherId: superior?.id ?? null, otherPath: superior?.path ?? null, name: superior?.name ?? centre }
+  const to = superior === undefined ? { name: centre } : otherOf(await holdLiving(ctx, superior))
   return { kind: 'REMITTED', fen, central: Math.min(central, fen), ...to }
 }
 
 async function arrival(ctx: Context, node: Node, { remittanceId, fen, note }: Of<'RECEIVED'>): Promise<Content> {
   await holdRemittance(ctx, remittanceId)
-  const from = await ctx.get(sql<{ otherId: string; otherPath: string; accountId: string }>`
-    select organisation_id as "otherId", path as "otherPath", account_id from dues.entry
-    where id = ${remittanceId} and kind = 'REMITTED' and other_id = ${node.id}`)
+  const from = await ctx.get(sql<{ organisationId: string; accountId: string }>`
+    select organisation_id, account_id from dues.entry where id = ${remittanceId} and kind in ('REMITTED', 'USED') and other_id = ${node.id}`)
   const [sent] = await listRemittances(ctx, sql`e.id = ${remittanceId}`)
   if (sent?.received !== null)
     throw cannot(
@@ -49,31 +62,69 @@ async function arrival(ctx: Context, node: Node, { remittanceId, fen, note }: Of
       'It was checked already, or reversed by its sender. Look again.',
     )
   if (from.accountId === ctx.account.id)
-    throw cannot('SAME_PERSON', '这一笔是您上缴的，须由另一个人核对。', 'You remitted it; another person checks that it has arrived.')
+    throw cannot('SAME_PERSON', '这一笔是您交出的，须由另一个人核对。', 'You sent it; another person checks that it has arrived.')
   const [said, by] = [inYuan(sent.fen), inYuan(Math.abs(sent.fen - fen))]
+  if (sent.isAllotment && fen > sent.fen)
+    throw notTheAmount(
+      `${sent.from}只记了下拨${said}元。多到的请他们补记一笔。`,
+      `${sent.from} has allotted only ${said} yuan. Ask them to write the rest.`,
+    )
   if (fen !== sent.fen && note === undefined)
     throw wrong(
       'REASON_NEEDED',
       'body.note',
-      `对方上缴${said}元，相差${by}元，请写明情况。`,
-      `${said} yuan were remitted, a difference of ${by}. Say what you found.`,
+      `对方${sent.isAllotment ? '下拨' : '上缴'}${said}元，相差${by}元，请写明情况。`,
+      `${said} yuan were sent, a difference of ${by}. Say what you found.`,
     )
-  const { otherId, otherPath } = from
   return {
-    kind: 'RECEIVED',
+    kind: sent.isAllotment ? 'ALLOTTED' : 'RECEIVED',
     fen,
     central: Math.min(sent.central, fen),
-    otherId,
-    otherPath,
+    ...otherOf(await senderOf(ctx, from.organisationId)),
     name: sent.from,
     aboutId: remittanceId,
     note: note ?? '',
   }
 }
 
-async function spending(ctx: Context, node: Node, { use, fen, note }: Of<'USED'>): Promise<Content> {
+/** An allotment goes to one of those who remit here, and waits there to be checked. */
+async function receiverOf(ctx: Context, node: Node, { use, toId }: Of<'USED'>): Promise<Partial<Content>> {
+  if (use !== 'ALLOTMENT' && toId === undefined) return {}
+  const to = (await booksBelow(ctx, node)).find(({ id }) => id === toId)
+  if (use === 'ALLOTMENT' && to !== undefined) return otherOf(await holdLiving(ctx, to))
+  throw wrong(
+    'INVALID',
+    'body.toId',
+    '下拨的，请选一个向这里上缴党费的党组织。',
+    'For an allotment, choose one of those who remit their dues here.',
+  )
+}
+
+async function fromCentre(ctx: Context, node: Node, asked: Of<'ALLOTTED'>): Promise<Content> {
+  const superior = await findSuperior(ctx, node)
+  if (superior === undefined) return { ...asked, name: centre }
+  const { name } = superior
+  throw cannot(
+    'KIND_NOT_APPLICABLE',
+    `请${name}先记下拨，再在这里核对到账。`,
+    `${name} writes the allotment first; then check here that it has arrived.`,
+  )
+}
+
+async function carried(ctx: Context, node: Node, asked: Of<'CARRIED'>): Promise<Content> {
+  if ((await figuresOf(ctx, node.id)).kinds.CARRIED === 0) return asked
+  throw cannot(
+    'WRONG_STATE',
+    '建账时的结余只记一次。记错了请先冲销那一笔。',
+    'What was held before is written once. If it is wrong, reverse that entry first.',
+  )
+}
+
+async function spending(ctx: Context, node: Node, asked: Of<'USED'>): Promise<Content> {
+  const { use, fen, note } = asked
+  const to = await receiverOf(ctx, node, asked)
   const { toUse } = await moneyOf(ctx, node.id, collects(node))
-  if (fen <= toUse) return { kind: 'USED', use, fen, note }
+  if (fen <= toUse) return { kind: 'USED', use, fen, note, ...to }
   throw notTheAmount(
     `可以使用的只有${inYuan(toUse)}元：${collects(node) ? '支部只能使用上级下拨的党费' : '要上缴中央的不能动用'}。`,
     `Only ${inYuan(toUse)} yuan may be used: ${collects(node) ? 'a branch uses what was allotted to it' : 'what goes to the centre is not touched'}.`,
@@ -100,8 +151,9 @@ async function reversal(ctx: Context, node: Node, { entryId, note }: Of<'REVERSA
   const [sent] = await listRemittances(ctx, sql`e.id = ${entryId}`)
   if (typeof sent?.received === 'number')
     throw cannot('WRONG_STATE', `${name}已经核对过这一笔，请他们先冲销。`, `${name} has checked it already; they reverse theirs first.`)
+  const sender = links.aboutId ? otherOf(await senderOf(ctx, links.otherId ?? '')) : {}
   const back = months.map((part) => ({ ...part, fen: -part.fen }))
-  return { ...links, kind, fen: -fen, central: -central, name, months: back, way, use, reverses: entryId, note }
+  return { ...links, ...sender, kind, fen: -fen, central: -central, name, months: back, way, use, reverses: entryId, note }
 }
 
 function contentOf(ctx: Context, node: Node, asked: Asked): Content | Promise<Content> {
@@ -109,11 +161,13 @@ function contentOf(ctx: Context, node: Node, asked: Asked): Content | Promise<Co
   if (asked.kind === 'REMITTED') return remittance(ctx, node, asked)
   if (asked.kind === 'RECEIVED') return arrival(ctx, node, asked)
   if (asked.kind === 'USED') return spending(ctx, node, asked)
-  return asked.kind === 'REVERSAL' ? reversal(ctx, node, asked) : asked
+  if (asked.kind === 'ALLOTTED') return fromCentre(ctx, node, asked)
+  return asked.kind === 'CARRIED' ? carried(ctx, node, asked) : reversal(ctx, node, asked)
 }
 
 /** The same again changes nothing. @throws DomainError NOT_FOUND, NOT_ON_ROSTER, NOT_THE_AMOUNT, REASON_NEEDED, WRONG_STATE, SAME_PERSON, ID_TAKEN */
 export async function write(ctx: Context, node: Node, id: string, asked: Asked): Promise<Entry> {
+  await holdLiving(ctx, node)
   await inTurn(ctx, `book of ${node.id}`)
   const contentHash = hashOf([node.id, asked])
   const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from dues.entry where id = ${id}`)
@@ -122,19 +176,20 @@ export async function write(ctx: Context, node: Node, id: string, asked: Asked):
   const entry = { ...(await contentOf(ctx, node, asked)), id, contentHash }
   await recordEntries(ctx, node, [entry])
   await tellPayers(ctx, [entry])
-  if (entry.kind === 'RECEIVED') await tellSender(ctx, node, entry)
+  if (typeof entry.aboutId === 'string') await tellSender(ctx, node, entry)
   return getEntry(ctx, id)
 }
 
-async function tellSender(ctx: Context, { name }: Node, { id, otherId, reverses, note = '' }: NewEntry): Promise<void> {
+async function tellSender(ctx: Context, { name }: Node, { id, kind, otherId, reverses, note = '' }: NewEntry): Promise<void> {
   const sender = await findNode(ctx, otherId ?? '')
   if (sender === undefined) return
+  const [zh, en] = kind === 'ALLOTTED' ? ['下拨', 'allotted'] : ['上缴', 'remitted']
   const isPlain = note === '' && typeof reverses !== 'string'
   await tell(ctx, (await readBook(ctx, sender)).clerks, {
     kind: 'dues.received',
     title: isPlain
-      ? { zh: `上缴的党费${name}收到了`, en: `${name} has received the dues you remitted` }
-      : { zh: `${name}核对上缴的党费，有情况要看`, en: `${name} has something to say about the dues you remitted` },
+      ? { zh: `${zh}的党费${name}收到了`, en: `${name} has received the dues you ${en}` }
+      : { zh: `${name}核对${zh}的党费，有情况要看`, en: `${name} has something to say about the dues you ${en}` },
     body: isPlain ? { zh: '核对无误。', en: 'The sums agree.' } : { zh: note, en: note },
     because: { zh: `您管${sender.name}的党费。`, en: `You keep the dues of ${sender.name}.` },
     href: '/dues/book?part=money',

@@ -1,4 +1,4 @@
-/** The money of a book: what is to be remitted, what has come from below, what was used, and each entry with its paper. */
+/** The money of a book: what is to be remitted, what has come from below and above, what was used, and each entry with its paper. */
 import { getBankFile, getReceipt, putBankAccount, putEntry, uses } from '#contract/dues'
 import type { BodyIn } from '#contract/operation'
 import { fenOf, inYuan } from '#rules'
@@ -38,18 +38,23 @@ export function EntryActs({ entry, organisationId, isOurs = true }: { entry: Ent
 
 export function Money({ book, organisationId }: InBook) {
   const t = useT()
-  const { money, superior, collects, incoming, remitted, entries } = book
+  const { money, superior, collects, incoming, remitted, entries, below } = book
   if (money === null) return null
   const most = collects ? money.toRemit : money.balance
   const amount = <Ask label={t('dues.money.amount')} name="fen" type="money" />
   return (
     <>
-      {incoming.length > 0 && (
-        <section className="card">
-          <h2>{t('dues.money.incoming')}</h2>
-          <Remittances rows={incoming} organisationId={organisationId} isIncoming />
-        </section>
-      )}
+      {[true, false].map((isDown) => {
+        const rows = incoming.filter(({ isAllotment }) => isAllotment === isDown)
+        return (
+          rows.length > 0 && (
+            <section key={String(isDown)} className="card">
+              <h2>{t(isDown ? 'dues.money.fromAbove' : 'dues.money.incoming')}</h2>
+              <Remittances rows={rows} organisationId={organisationId} isIncoming />
+            </section>
+          )
+        )
+      })}
       <section className="card">
         <h2>{t('dues.money.balance', { amount: yuan(money.balance) })}</h2>
         <p>{t(collects ? 'dues.money.ofBranch' : 'dues.money.ofCommittee', { remit: yuan(money.toRemit), use: yuan(money.toUse) })}</p>
@@ -66,14 +71,27 @@ export function Money({ book, organisationId }: InBook) {
           </Sending>
         )}
         <Remittances rows={remitted} organisationId={organisationId} hasAccount={superior.account !== null} />
-        <Seldom
-          title={t('dues.money.allotted')}
-          act={t('dues.write')}
-          send={writing(organisationId, (fen, said) => ({ kind: 'ALLOTTED', fen, note: said('note') }))}
-        >
-          {amount}
-          <Ask label={t('dues.money.byWhom')} name="note" value={superior.name} />
-        </Seldom>
+        {below.length > 0 && (
+          <Seldom
+            title={t('dues.money.allot')}
+            act={t('dues.write')}
+            send={writing(organisationId, (fen, said) => ({ kind: 'USED', use: 'ALLOTMENT', toId: said('to'), fen, note: said('note') }))}
+          >
+            <Ask label={t('dues.money.toWhom')} name="to" options={[['', ''], ...below.map(({ id, name }) => [id, name] as const)]} />
+            {amount}
+            <Ask label={t('dues.money.forWhat')} name="note" />
+          </Seldom>
+        )}
+        {superior.isCentre && (
+          <Seldom
+            title={t('dues.money.allotted')}
+            act={t('dues.write')}
+            send={writing(organisationId, (fen, said) => ({ kind: 'ALLOTTED', fen, note: said('note') }))}
+          >
+            {amount}
+            <Ask label={t('dues.money.byPaper')} name="note" />
+          </Seldom>
+        )}
         <Seldom
           title={t('dues.money.used')}
           act={t('dues.write')}
@@ -82,11 +100,21 @@ export function Money({ book, organisationId }: InBook) {
           <Ask
             label={t('dues.money.use')}
             name="use"
-            options={uses.filter((use) => !collects || use !== 'ALLOTMENT').map((use) => [use, t(uses.words[use])])}
+            options={uses.filter((use) => use !== 'ALLOTMENT').map((use) => [use, t(uses.words[use])])}
           />
           {amount}
           <Ask label={t('dues.money.forWhat')} name="note" />
         </Seldom>
+        {!entries.some(({ kind, reverses, reversed }) => kind === 'CARRIED' && reverses === null && !reversed) && (
+          <Seldom
+            title={t(collects ? 'dues.money.carriedByBranch' : 'dues.money.carried')}
+            act={t('dues.write')}
+            send={writing(organisationId, (fen, said) => ({ kind: 'CARRIED', fen, note: said('note') }))}
+          >
+            {amount}
+            <Ask label={t('dues.money.byPaper')} name="note" />
+          </Seldom>
+        )}
         {!collects && <BankAccount book={book} organisationId={organisationId} />}
       </section>
       {entries.length > 0 && (
@@ -130,11 +158,11 @@ function Remittances(props: { rows: Book['remitted']; organisationId: string; is
   if (shown.length === 0) return null
   return (
     <ul className="dues-lines">
-      {shown.map(({ id, number, on, from, to, fen, central, received, note }) => (
+      {shown.map(({ id, isAllotment, number, on, from, to, fen, central, received, note }) => (
         <li key={id}>
           <div className="dues-line">
             <span>
-              {isIncoming ? from : to}
+              {isIncoming ? from : isAllotment ? t('dues.money.allottedTo', { to }) : to}
               <small>
                 {showDay(on, language)} {central > 0 && t('dues.money.central', { amount: yuan(central) })}
               </small>
@@ -142,7 +170,10 @@ function Remittances(props: { rows: Book['remitted']; organisationId: string; is
               {received === fen && <small className="ok">{t('dues.money.agrees')}</small>}
               {received !== null && received !== fen && (
                 <small className="late">
-                  {t(received < fen ? 'dues.money.short' : 'dues.money.over', { amount: yuan(Math.abs(fen - received)), note })}
+                  {t(isAllotment ? 'dues.money.less' : received < fen ? 'dues.money.short' : 'dues.money.over', {
+                    amount: yuan(Math.abs(fen - received)),
+                    note,
+                  })}
                 </small>
               )}
             </span>
@@ -173,12 +204,12 @@ function Remittances(props: { rows: Book['remitted']; organisationId: string; is
               ) : (
                 <>
                   <Take
-                    words={t('dues.money.slip')}
+                    words={t(isAllotment ? 'dues.money.voucher' : 'dues.money.slip')}
                     of={number}
                     operation={getReceipt}
                     input={{ params: { organisationId, entryId: id } }}
                   />
-                  {hasAccount && (
+                  {hasAccount && !isAllotment && (
                     <Take
                       words={t('dues.money.bankFile')}
                       of={number}
