@@ -52,6 +52,7 @@ export const memberChanges = vocabulary({
   DISQUALIFIED: { zh: '取消预备党员资格', en: 'Probation cancelled' },
   CORRECTED_IN: { zh: '更正增加', en: 'Added by correction' },
   CORRECTED_OUT: { zh: '更正减少', en: 'Taken out by correction' },
+  CORRECTED: { zh: '更正', en: 'Corrected' },
   LOST_CONTACT: { zh: '失去联系', en: 'Lost contact' },
   FOUND: { zh: '恢复联系', en: 'In contact again' },
   ABROAD: { zh: '出国（境）', en: 'Went abroad' },
@@ -138,9 +139,14 @@ export const MemberInput = z.strictObject({
   mobility: z.enum(mobilities),
   flowDestination: text(80).default(''),
   groupId: Id.nullable().default(null),
+  /** Why what is on record of their standing is wrong, where the form says otherwise. */
+  reason: text(200).optional(),
   /** The version last seen; absent when the record is new. */
   version: Version.optional(),
 })
+
+/** How somebody stands: the four axes and their days. Once on record these change by a paper, or by a correction with its reason. */
+export const standingItems = ['stage', 'membership', 'joinedOn', 'fullMemberOn', 'contact', 'lostContactSince', 'mobility'] as const
 
 const branchReaders = {
   ORG_DEPARTMENT: ['own', 'child'],
@@ -210,10 +216,16 @@ export const putStanding = operation({
   id: 'members.putStanding',
   method: 'PUT',
   path: '/organisations/:organisationId/members/:memberId/standing',
-  summary: { zh: '变更党籍和类别（上级同意后生效）', en: 'Change what a member is, once the superior agrees' },
+  summary: {
+    zh: '更正录错的党籍和状态（写明原因，上级同意后生效）',
+    en: 'Correct how a member stands, with a reason, once the superior agrees',
+  },
   access: putMember.access,
   params: idParams('organisationId', 'memberId'),
-  body: MemberInput.pick({ stage: true, membership: true, joinedOn: true, fullMemberOn: true }),
+  /** What is left out stays as it is. */
+  body: MemberInput.pick({ stage: true, membership: true, joinedOn: true, fullMemberOn: true, contact: true, mobility: true })
+    .partial()
+    .extend({ lostContactSince: Day.nullable().optional(), reason: line(200) }),
   returns: Member,
   fails: ['NOT_FOUND', 'DATES_DISAGREE', 'ASK_SUPERIOR', 'AGREEMENT_NEEDED'],
 })

@@ -266,7 +266,7 @@ describe('a sensitive act asks for a fresh proof', () => {
 })
 
 /** What the members of this test are. */
-const member = { stage: 'FULL', membership: 'NORMAL', joinedOn: '2005-07-01', fullMemberOn: '2006-07-01' } as const
+const member = { stage: 'FULL', membership: 'NORMAL', reason: '录错了' } as const
 
 describe('a post ends with the membership it follows from', () => {
   // Was: an expelled member went on reading minutes, roster and shelf.
@@ -278,7 +278,7 @@ describe('a post ends with the membership it follows from', () => {
     const another = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const params = { organisationId: branch.id, memberId }
     await expelled.call(getMember, { params })
-    const put = (standing: Partial<BodyIn<typeof putStanding>>) =>
+    const put = (standing: Omit<BodyIn<typeof putStanding>, 'reason'>) =>
       agreed(another, () => superior.call(putStanding, { params, body: { ...member, ...standing } }))
     await put({ membership: 'TERMINATED' })
     expect(await expelled.refusal(getMember, { params })).toMatchObject({ status: 403 })
@@ -300,7 +300,7 @@ describe('what reaches far takes two people', () => {
     const params = { organisationId: home.node('甲村党支部').id, memberId }
     const { version } = await secretary.call(getMember, { params })
     const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
-    const body = memberBody({ identityNumber, membership: 'SUSPENDED', version })
+    const body = memberBody({ identityNumber, membership: 'SUSPENDED', version, reason: '录错了' })
     expect(await secretary.refusal(putMember, { params, body })).toMatchObject({
       code: 'ASK_SUPERIOR',
       detail: expect.stringContaining('甲镇党委的党委管理员') as string,
@@ -350,8 +350,8 @@ describe('what reaches far takes two people', () => {
     const { version } = await secretary.call(getMember, { params })
     const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
     const bodies = [
-      memberBody({ identityNumber, version, stage: 'APPLICANT', membership: 'NONE', joinedOn: null, fullMemberOn: null }),
-      memberBody({ identityNumber, version, stage: 'PROBATIONARY', fullMemberOn: null }),
+      memberBody({ identityNumber, version, stage: 'APPLICANT', membership: 'NONE', joinedOn: null, fullMemberOn: null, reason: '录错了' }),
+      memberBody({ identityNumber, version, stage: 'PROBATIONARY', fullMemberOn: null, reason: '录错了' }),
       memberBody({ version }),
     ]
     for (const body of bodies) expect(await secretary.refusal(putMember, { params, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
@@ -365,7 +365,7 @@ describe('what reaches far takes two people', () => {
     const identityNumber = memberBody().identityNumber
     const [memberId = ''] = await registerMembers(secretary, branch, 1, { name: '李清白', identityNumber })
     const params = { organisationId: branch.id, memberId }
-    const leaving = memberBody({ name: '王去世', identityNumber, membership: 'TERMINATED', version: 1 })
+    const leaving = memberBody({ name: '王去世', identityNumber, membership: 'TERMINATED', version: 1, reason: '录错了' })
     expect((await secretary.refusal(putMember, { params, body: leaving })).detail).toContain('甲村党支部的李清白（')
     await secretary.call(putMember, { params, body: memberBody({ name: '李清白', identityNumber, address: '别处', version: 1 }) })
     const town = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')

@@ -10,7 +10,7 @@ import { randomUUID } from 'node:crypto'
 import { exportJWK, generateKeyPair } from 'jose'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getRegistration, listFloatTurns, putRegistration, registerMyself, takeMyStep, takeStep } from '#contract/floating'
-import { putStanding } from '#contract/members'
+import { getMember, putStanding } from '#contract/members'
 import type { BodyIn } from '#contract/operation'
 import { answerDispute, disputeParticipation, getMyLedger, putOpinion } from '#contract/participations'
 import { bindPass, rotateIssuerKey } from '#contract/passes'
@@ -79,6 +79,9 @@ test('a suspended pass is woken by its committee alone, and nobody reports in wi
     secretary.call(takeStep, { params: { organisationId: home, registrationId, stepId: randomUUID() }, body: { on: today, ...body } })
   for (const how of ['PHONE', 'VISIT', 'FAMILY'] as const) await take({ action: 'CONTACT', how })
   await take({ action: 'LOSE', note: '找过' })
+  await place.catchUp()
+  const { changes } = await secretary.call(getMember, { params: { organisationId: home, memberId } })
+  expect(changes.at(-1)).toMatchObject({ kind: 'LOST_CONTACT', paper: '流动党员登记' })
   expect(await take({ action: 'FIND', note: '来电' })).toMatchObject({ state: 'MOVED', pass: { state: 'SUSPENDED' } })
   const reporting = { params: { registrationId, stepId: randomUUID() }, body: { action: 'REPORT_IN' as const, on: today, hostId: branch } }
   expect(await member.refusal(takeMyStep, reporting)).toMatchObject({ code: 'WRONG_STATE' })
@@ -124,7 +127,7 @@ test('whoever is no member any more has no pass and no place at a host', async (
   await issued(place, story, registrationId)
   await takenIn(story, await bound(member))
   const params = { organisationId: story.home, memberId }
-  const body = { stage: 'FULL', membership: 'TERMINATED', joinedOn: '2005-07-01', fullMemberOn: '2006-07-01' } as const
+  const body = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
   await agreed(story.committee, () => story.secretary.call(putStanding, { params, body }))
   await place.catchUp()
   await expect(assigned(story, registrationId)).rejects.toThrow('was refused')

@@ -218,7 +218,7 @@ test('no two letters of a branch have one number, and none outlives the absence 
     return [(await member.ask(getMyLetter)).status, (await secretary.ask(getLetter, asked)).status]
   }
   expect(await printed(second, registrationId)).toEqual([200, 200])
-  const body = { stage: 'FULL', membership: 'TERMINATED', joinedOn: '2005-07-01', fullMemberOn: '2006-07-01' } as const
+  const body = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
   await agreed(committee, () => secretary.call(putStanding, { params: { organisationId: home, memberId: second }, body }))
   expect(await printed(second, registrationId), 'expelled').toEqual([404, 404])
   const [back] = both

@@ -170,7 +170,7 @@ test('a post given to a member of the branch ends with the membership', async ()
     ['MEMBER', '罗春兰'],
   ])
   const params = { organisationId: branch.id, memberId }
-  const expelled = { stage: 'FULL', membership: 'TERMINATED', joinedOn: '2005-07-01', fullMemberOn: '2006-07-01' } as const
+  const expelled = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
   await agreed(town, () => secretary.call(putStanding, { params, body: expelled }))
   expect(await posts()).toEqual([])
 })

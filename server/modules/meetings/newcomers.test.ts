@@ -66,7 +66,7 @@ test('a plan that was put off can be set back to its first time', async () => {
 test('whoever is marked as a former member is expected no more', async () => {
   const [, left = ''] = members
   const params = { organisationId: organisationId(), memberId: left }
-  const body = { stage: 'FORMER' as const, membership: 'NORMAL' as const, joinedOn: '2005-07-01', fullMemberOn: '2006-07-01' }
+  const body = { stage: 'FORMER' as const, membership: 'NORMAL' as const, reason: '录错了' }
   await agreed(town, () => secretary.call(putStanding, { params, body }))
   const gathering = { organisationId: organisationId(), gatheringId: randomUUID() }
   await secretary.call(meetings.putGathering, { params: gathering, body: bodyOf() })

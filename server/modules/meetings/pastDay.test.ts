@@ -44,7 +44,7 @@ test('expected are those who belonged on the day, also somebody who has left sin
   expect(expectedAt((await writtenUp()).gathering).toSorted()).toEqual(members.toSorted())
   const [left = ''] = members
   const params = { organisationId: place.node('甲村党支部').id, memberId: left }
-  const body = { stage: 'FORMER' as const, membership: 'TERMINATED' as const, joinedOn: '2005-07-01', fullMemberOn: '2006-07-01' }
+  const body = { stage: 'FORMER' as const, membership: 'TERMINATED' as const, reason: '录错了' }
   await agreed(town, () => secretary.call(putStanding, { params, body }))
   expect(expectedAt((await writtenUp()).gathering).toSorted()).toEqual(members.toSorted())
   const now = await writtenUp(new Date().toISOString())

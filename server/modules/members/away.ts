@@ -1,5 +1,7 @@
 /** What is kept of a member who works away: who they are for a registration, and the axes that follow it. */
 import { type Context, type Node, Scope, sql } from '#platform'
+import { dayOf } from '#rules'
+import { noteChange } from './ledger.ts'
 import { recount } from './tallies.ts'
 
 export interface Known {
@@ -43,6 +45,7 @@ export async function followAxes(
   memberId: string,
   { mobility, destination, lostSince }: Axes,
 ): Promise<void> {
+  const wasLost = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and contact = 'LOST_CONTACT'`)
   const branch = await ctx.find(sql<{ organisationId: string; path: string }>`
     update members.member set mobility = ${mobility}, flow_destination = ${destination}, version = version + 1,
       contact = ${lostSince === null ? 'IN_CONTACT' : 'LOST_CONTACT'}, lost_contact_since = ${lostSince}, content_hash = ''::bytea
@@ -50,6 +53,10 @@ export async function followAxes(
       and (mobility, flow_destination, lost_contact_since) is distinct from (${mobility}, ${destination}, ${lostSince}::date)
     returning organisation_id, path`)
   if (branch === undefined) return
+  if ((wasLost === undefined) !== (lostSince === null)) {
+    const change = { county, memberId, organisationId: branch.organisationId, gain: 0, paper: '流动党员登记' }
+    await noteChange(ctx, { ...change, kind: lostSince === null ? 'FOUND' : 'LOST_CONTACT', on: lostSince ?? dayOf(ctx.now) })
+  }
   await recount(ctx, county, branch.organisationId, branch.path)
   ctx.emit({ type: 'members.member.changed', county, nodeId: branch.organisationId, path: branch.path, subjectId: memberId })
 }

@@ -5,9 +5,9 @@ import { cannot, type Context, DomainError, type Node, type Services, sql } from
 import { addDays, dayOf } from '#rules'
 import { belongs, isHereSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
-import { noteChange, noteStage } from './ledger.ts'
+import { type Change, noteChange, noteStage } from './ledger.ts'
 import { readStanding, type StandingNow as OnFile } from './now.ts'
-import { findPerson, isInFile, isMember, refuseOffices, settlePosts } from './standing.ts'
+import { findPerson, isInFile, isMember, type Person, refuseOffices, settlePosts } from './standing.ts'
 import { recount } from './tallies.ts'
 
 type Kind = (typeof memberChanges)[number]
@@ -76,15 +76,50 @@ async function branchOf(ctx: Context, { organisationId }: OnFile): Promise<Node>
 async function save(ctx: Context, { county, id: nodeId, path }: Node, memberId: string, m: OnFile): Promise<void> {
   await ctx.query(sql`
     update members.member set stage = ${m.stage}, membership = ${m.membership}, joined_on = ${m.joinedOn}, full_member_on = ${m.fullMemberOn},
-      contact = ${m.contact}, lost_contact_since = ${m.lostContactSince}, mobility = ${m.mobility}, content_hash = ''::bytea, version = version + 1
+      contact = ${m.contact}, lost_contact_since = ${m.lostContactSince}, mobility = ${m.mobility},
+      flow_destination = case when ${m.mobility === 'RESIDENT'} then '' else flow_destination end, content_hash = ''::bytea, version = version + 1
     where county = ${county} and id = ${memberId}`)
   await recount(ctx, county, nodeId, path)
   ctx.emit({ type: 'members.member.changed', county, nodeId, path, subjectId: memberId })
 }
 
 /**
- * Carries out what was decided about somebody: record, affiliation, posts, counts and ledger. It asks nobody's agreement, since the procedure that calls it
- * has had it. Nobody leaves before they came: such a day counts as that of their coming.
+ * The one way in which a standing changes: record, affiliation, posts, counts and ledger. Nobody leaves before they came: such a day counts as that of their coming.
+ * @param agree waited for once nothing else stands in the way
+ * @throws DomainError DATES_DISAGREE, ASK_SUPERIOR
+ */
+export async function carryOut(
+  ctx: Context,
+  services: Services,
+  [before, after]: [OnFile, OnFile],
+  { kind, on, paper }: Pick<Change, 'kind' | 'on'> & { paper: string },
+  agree?: (person: Person) => Promise<void>,
+): Promise<void> {
+  checkDates(after, dayOf(ctx.now))
+  const branch = await branchOf(ctx, before)
+  const [{ county }, { memberId }] = [branch, before]
+  const person = await findPerson(ctx, services, memberId)
+  const gain = gainOf(before, after)
+  if (gain < 0) refuseOffices(ctx, branch, person)
+  await agree?.(person)
+  const day = gain === 0 ? on : await countsFrom(ctx, county, memberId, on)
+  // Their group may have ended since they left the file.
+  if (!isInFile(before)) await ctx.query(sql`update members.member set group_id = null where county = ${county} and id = ${memberId}`)
+  await save(ctx, branch, memberId, after)
+  await noteStage(ctx, { county, memberId, on: day }, before.stage, after.stage)
+  if (kind === 'ADMITTED') await wasHereBy(ctx, branch, memberId, day)
+  else if (isInFile(after) !== isInFile(before))
+    await belongs(ctx, county, memberId, isInFile(after) ? { organisationId: branch.id, groupId: null } : null, day)
+  if (gain !== 0) await settlePosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
+  await noteChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
+  ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
+}
+
+/** By how many the members become more. */
+export const gainOf = (before: OnFile, after: OnFile): number => Number(isMember(after)) - Number(isMember(before))
+
+/**
+ * What was decided about somebody. It asks nobody's agreement, since the procedure that calls it has had it.
  * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE when it cannot happen to them as they stand, DATES_DISAGREE, ASK_SUPERIOR
  */
 export async function changeStanding(
@@ -92,29 +127,16 @@ export async function changeStanding(
   services: Services,
   county: string,
   memberId: string,
-  { kind, on, paper, approvedOn = on }: Decision,
+  decision: Decision,
 ): Promise<void> {
+  const { kind, on, approvedOn = on } = decision
   const before = await lock(ctx, county, memberId)
   const [can, does] = decisions[kind]
   if (!can(before)) throw doesNotFit(before)
-  const after: OnFile = { ...before, ...does(on, before) }
-  const today = dayOf(ctx.now)
-  if (on > today) throw cannot('DATES_DISAGREE', '这一天还没有到，请到那天再办。', 'That day has not come yet. Do this when it has.')
-  checkDates(after, today)
-  const branch = await branchOf(ctx, before)
-  const person = await findPerson(ctx, services, memberId)
-  const gain = Number(isMember(after)) - Number(isMember(before))
-  if (gain < 0) refuseOffices(ctx, branch, person)
-  const day = gain === 0 ? on : await countsFrom(ctx, county, memberId, on)
-  await save(ctx, branch, memberId, after)
-  await noteStage(ctx, { county, memberId, on: day }, before.stage, after.stage)
-  if (kind === 'ADMITTED') await wasHereBy(ctx, branch, memberId, day)
-  else if (isInFile(after) !== isInFile(before))
-    await belongs(ctx, county, memberId, isInFile(after) ? { organisationId: branch.id, groupId: null } : null, day)
+  if (on > dayOf(ctx.now))
+    throw cannot('DATES_DISAGREE', '这一天还没有到，请到那天再办。', 'That day has not come yet. Do this when it has.')
+  await carryOut(ctx, services, [before, { ...before, ...does(on, before) }], decision)
   if (kind === 'MADE_FULL' && approvedOn > on) await noteRest(ctx, county, memberId, on, addDays(approvedOn, -1))
-  if (gain !== 0) await settlePosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
-  await noteChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
-  ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
 
 /** What was said before of these days and later ones holds no more: so rights come back early. */

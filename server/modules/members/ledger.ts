@@ -38,14 +38,3 @@ export async function noteStage(
     sql`update members.member set earlier_stages = earlier_stages || ${left}::jsonb where county = ${county} and id = ${memberId}`,
   )
 }
-
-/** What was only entered or corrected, and makes a member more or fewer, is in the ledger too. @param was undefined: the record is new */
-export async function noteEntered(
-  ctx: Context,
-  change: Pick<Change, 'county' | 'memberId' | 'organisationId' | 'on'>,
-  was: boolean | undefined,
-  is: boolean,
-): Promise<void> {
-  if (is === (was ?? false)) return
-  await noteChange(ctx, { ...change, kind: was === undefined ? 'REGISTERED' : is ? 'CORRECTED_IN' : 'CORRECTED_OUT', gain: is ? 1 : -1 })
-}

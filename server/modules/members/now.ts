@@ -4,7 +4,8 @@ import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import type { checkDates } from './dates.ts'
 import type { OnRecord } from './standing.ts'
 
-export interface StandingNow extends Omit<Parameters<typeof checkDates>[0], 'branchSince'>, Pick<OnRecord, 'name' | 'membership'> {
+export interface StandingNow
+  extends Omit<Parameters<typeof checkDates>[0], 'branchSince'>, Pick<OnRecord, 'name' | 'identityMasked' | 'membership'> {
   memberId: string
   organisationId: string
   mobility: (typeof mobilities)[number]
@@ -18,7 +19,7 @@ const last = (...kinds: string[]) => sql`(
   select max(c.on_day) from members.change c where c.county = m.county and c.member_id = m.id and c.kind = any(${kinds}::text[]))`
 
 /** Whoever was suspended before there was a ledger left the roster on that day. */
-const columns = sql`m.id as "memberId", m.name, m.organisation_id, m.stage, m.membership, m.born_on, m.joined_on, m.full_member_on, m.contact,
+const columns = sql`m.id as "memberId", m.name, m.identity_masked, m.organisation_id, m.stage, m.membership, m.born_on, m.joined_on, m.full_member_on, m.contact,
   m.lost_contact_since, m.mobility, ${last('ABROAD')} as abroad_on, case when m.membership = 'SUSPENDED' then coalesce(${last('SUSPENDED', 'CORRECTED_OUT')},
     (select max(a.valid_to) from members.affiliation a where a.county = m.county and a.member_id = m.id)) end as suspended_on`
 

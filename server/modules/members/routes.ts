@@ -1,10 +1,10 @@
 import { listGroups, putGroup } from '#contract/groups'
 import * as contract from '#contract/members'
 import { attempt, handle, type Handled, handleReading, type Services } from '#platform'
+import { correct } from './correct.ts'
 import * as groups from './groups.ts'
 import { list } from './list.ts'
 import { findExactly, get, getOwn, sealedOf } from './read.ts'
-import { settle } from './standing.ts'
 import { transferOne } from './transfer.ts'
 import { write } from './write.ts'
 
@@ -27,7 +27,7 @@ export function routes(services: Services): Handled[] {
       return get(ctx, node, params.memberId)
     }),
     handle(contract.putStanding, async (ctx, { node, params, body }) => {
-      await settle(ctx, services, node, params.memberId, body)
+      await correct(ctx, services, node, params.memberId, body)
       return get(ctx, node, params.memberId)
     }),
     handle(contract.transferMember, async (ctx, { node, params, body }) =>

@@ -1,8 +1,5 @@
-/**
- * 党籍: who is a member, and who votes. No branch decides that alone, nor does one person: the superior organisation approves, in the sentence of the
- * record as it stands, and nothing else of the record changes with it. Source: 党章 Art.7 (转正), 9 (退党, 除名), 42 (纪律处分).
- */
-import { putMember, putStanding } from '#contract/members'
+/** Who is a member, what the superior must agree to before a record changes, and the posts that go with a membership. Source: 党章 Art.4, 7, 9. */
+import { putMember } from '#contract/members'
 import type { BodyOf, Operation } from '#contract/operation'
 import { apart, holds, ofMembership, type Role, roles } from '#contract/roles'
 import {
@@ -21,13 +18,8 @@ import {
 } from '#platform'
 import { endSeats } from '#organisations'
 import { dayOf, maskPhone } from '#rules'
-import { belongs } from './affiliation.ts'
-import { checkDates } from './dates.ts'
-import { noteEntered, noteStage } from './ledger.ts'
-import { recount } from './tallies.ts'
 
-type Standing = BodyOf<typeof putStanding>
-type Axes = Pick<Standing, 'membership' | 'stage'>
+type Axes = Pick<BodyOf<typeof putMember>, 'membership' | 'stage'>
 
 /** The record before a change, as whoever agrees to it must see it. */
 export interface OnRecord extends Axes {
@@ -43,14 +35,9 @@ export const isMember = ({ membership, stage }: Axes): boolean => membership ===
 export const isInFile = (axes: Axes): boolean =>
   isMember(axes) ||
   (axes.stage !== 'FORMER' && axes.stage !== 'FULL' && axes.stage !== 'PROBATIONARY' && ['NORMAL', 'NONE'].includes(axes.membership))
-/** What they have of a membership, be it suspended: that one comes back as it was, and an end does not. */
-const heldOf = ({ membership, stage }: Axes): string =>
-  ['NORMAL', 'SUSPENDED'].includes(membership) && ['FULL', 'PROBATIONARY'].includes(stage) ? `${membership} ${stage}` : ''
-/** Do both have the same rights, now and after a suspension? */
-export const isAlike = (one: Axes, other: Axes): boolean => heldOf(one) === heldOf(other)
 
 /** Whoever signs in as this member, with how many accounts ever, and what they may do there. */
-interface Person {
+export interface Person {
   accounts: readonly string[]
   posts: readonly Post[]
 }
@@ -61,62 +48,6 @@ export async function findPerson(ctx: Context, { identity }: Services, memberId:
   )
   const accounts = rows.map(({ id }) => id)
   return { accounts, posts: (await Promise.all(accounts.map((id) => identity.posts(ctx, id)))).flat() }
-}
-
-/** Changes what a member is, and nothing else. The same twice is once. @throws DomainError NOT_FOUND, DATES_DISAGREE, ASK_SUPERIOR, AGREEMENT_NEEDED */
-export async function settle(ctx: Context, services: Services, branch: Node, memberId: string, standing: Standing): Promise<void> {
-  const { stage, membership, joinedOn, fullMemberOn } = standing
-  const before = await ctx.get(sql<OnRecord & Parameters<typeof checkDates>[0] & { groupId: string | null }>`
-    select ${onRecord}, group_id, born_on, joined_on, full_member_on, contact, lost_contact_since
-    from members.member where county = ${branch.county} and id = ${memberId} and organisation_id = ${branch.id} for update`)
-  if (before.stage === stage && before.membership === membership && before.joinedOn === joinedOn && before.fullMemberOn === fullMemberOn)
-    return
-  checkDates({ ...before, ...standing }, dayOf(ctx.now))
-  const person = await findPerson(ctx, services, memberId)
-  if (!isMember(standing)) refuseOffices(ctx, branch, person)
-  if (!isAlike(before, standing)) await agreeOnStanding(ctx, services, branch, memberId, before, standing, person)
-  // The hash of what was last registered no longer fits.
-  await ctx.query(sql`
-    update members.member set stage = ${stage}, membership = ${membership}, joined_on = ${joinedOn}, full_member_on = ${fullMemberOn},
-      content_hash = ''::bytea, version = version + 1 where county = ${branch.county} and id = ${memberId}`)
-  const place = isInFile(standing) ? { organisationId: branch.id, groupId: before.groupId } : null
-  await belongs(ctx, branch.county, memberId, place, dayOf(ctx.now))
-  await settlePosts(ctx, services, branch, memberId, standing, person)
-  await noteStage(ctx, { county: branch.county, memberId, on: dayOf(ctx.now) }, before.stage, stage)
-  await noteEntered(
-    ctx,
-    { county: branch.county, memberId, organisationId: branch.id, on: dayOf(ctx.now) },
-    isMember(before),
-    isMember(standing),
-  )
-  await recount(ctx, branch.county, branch.id, branch.path)
-  const { county, id: nodeId, path } = branch
-  ctx.emit({ type: 'members.member.changed', county, nodeId, path, subjectId: memberId })
-  ctx.audit({ operation: putStanding.id, county, subjectId: memberId, rows: 1 })
-}
-
-function becomes({ stage, membership }: Axes): Sentence {
-  if (isMember({ stage, membership }))
-    return stage === 'FULL'
-      ? { zh: '成为正式党员，有表决权', en: 'becomes a full member with a vote' }
-      : { zh: '成为预备党员，没有表决权', en: 'becomes a member on probation without a vote' }
-  return membership === 'SUSPENDED'
-    ? { zh: '停止党籍，岗位同时结束', en: 'the membership is suspended, and posts end with it' }
-    : { zh: '不再是党员，岗位同时结束', en: 'is no member any more, and posts end with it' }
-}
-
-/** @throws DomainError AGREEMENT_NEEDED */
-export async function agreeOnStanding(
-  ctx: Context,
-  services: Services,
-  branch: Node,
-  memberId: string,
-  before: OnRecord,
-  { stage, membership, joinedOn, fullMemberOn }: Standing,
-  { accounts }: Person,
-): Promise<void> {
-  const body = { stage, membership, joinedOn, fullMemberOn }
-  await superiorAgrees(ctx, services, branch, before, { operation: putStanding, memberId, body, what: becomes(body), accounts })
 }
 
 /** Another identity number, or another name for a seat, makes the record another person's. @throws DomainError AGREEMENT_NEEDED */
@@ -184,11 +115,12 @@ interface Change {
   accounts: readonly string[]
 }
 
-async function superiorAgrees(
+/** @throws DomainError AGREEMENT_NEEDED */
+export async function superiorAgrees(
   ctx: Context,
   services: Services,
   { id, path, county, name }: Node,
-  before: OnRecord,
+  before: Pick<OnRecord, 'name' | 'identityMasked'>,
   { operation, memberId, body, what, accounts }: Change,
 ): Promise<void> {
   await mustAgree(ctx, services, {

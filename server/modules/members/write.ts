@@ -21,15 +21,14 @@ import {
 } from '#platform'
 import { dayOf, maskPhone } from '#rules'
 import { belongs, isHereSince } from './affiliation.ts'
+import { correct } from './correct.ts'
 import { checkDates } from './dates.ts'
-import { noteEntered, noteStage } from './ledger.ts'
+import { noteChange } from './ledger.ts'
 import { checkedIdentity, sealPersonal } from './personal.ts'
 import {
   agreeOnPerson,
   agreeOnPhone,
-  agreeOnStanding,
   findPerson,
-  isAlike,
   isInFile,
   isMember,
   onRecord,
@@ -54,7 +53,7 @@ export function provideElecting(provided: typeof isElecting): void {
 }
 
 /**
- * Registers or updates a member of this branch. The same request twice is the same member once.
+ * Registers or updates a member of this branch; another standing than that on record is a correction. The same request twice is the same member once.
  * @throws DomainError KIND_NOT_APPLICABLE, IDENTITY_NUMBER_INVALID, IDENTITY_NUMBER_TAKEN, DATES_DISAGREE, STALE_VERSION, ID_TAKEN, PHONE_SHARED, AGREEMENT_NEEDED
  */
 export async function write(ctx: Context, services: Services, branch: Node, memberId: string, input: Input): Promise<void> {
@@ -62,7 +61,7 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   const identity = checkedIdentity(input.identityNumber)
   const today = dayOf(ctx.now)
   checkDates(input, today)
-  const { version, sharesPhone = false, ...content } = input
+  const { version, sharesPhone = false, reason: _reason, ...content } = input
   const contentHash = hashOf([branch.id, content])
   const before = await ctx.find(sql<
     {
@@ -83,11 +82,11 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   if (before?.identityHash.equals(sealed.identityHash) !== true) await refuseTaken(ctx, services, branch, identity, memberId)
   const isOtherPhone = sealed.phoneHash !== null && before?.phoneHash?.equals(sealed.phoneHash) !== true
   if (isOtherPhone && !sharesPhone) await askIfShared(ctx, services, memberId, input.phone)
+  if (before !== undefined) await correct(ctx, services, branch, memberId, input)
   const person = await findPerson(ctx, services, memberId)
-  if (!isMember(input)) refuseOffices(ctx, branch, person)
+  if (before === undefined && !isMember(input)) refuseOffices(ctx, branch, person)
   let moving: string | undefined
   if (before !== undefined) {
-    if (!isAlike(before, input)) await agreeOnStanding(ctx, services, branch, memberId, before, input, person)
     const isOther = !services.secrets.lookups('identity', identity).some((hash) => hash.equals(before.identityHash))
     const isRenamed = before.name !== input.name
     // Whoever has not signed in yet does so with this number and under this name, and with a seat confirms what others have written.
@@ -115,9 +114,10 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   await belongs(ctx, branch.county, memberId, place, before === undefined ? (since ?? today) : today, since !== null)
   if (before !== undefined && since !== null) await isHereSince(ctx, branch.county, memberId, branch.id, since)
   await settlePosts(ctx, services, branch, memberId, input, person)
-  const came = since === null || before !== undefined ? today : since > (input.joinedOn ?? '') ? since : (input.joinedOn ?? since)
-  await noteStage(ctx, { county, memberId, on: today }, before?.stage, input.stage)
-  await noteEntered(ctx, { county, memberId, organisationId: nodeId, on: came }, before && isMember(before), isMember(input))
+  if (before === undefined && isMember(input)) {
+    const on = since === null ? today : since > (input.joinedOn ?? '') ? since : (input.joinedOn ?? since)
+    await noteChange(ctx, { county, memberId, organisationId: nodeId, on, kind: 'REGISTERED', gain: 1 })
+  }
   await recount(ctx, branch.county, branch.id, branch.path)
   ctx.emit({ type: `members.member.${before === undefined ? 'registered' : 'changed'}`, county, nodeId, path, subjectId: memberId })
   ctx.audit({ operation: 'members.putMember', county: branch.county, subjectId: memberId, rows: 1 })

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getCasePaper, getMyCasePaper } from '#contract/casepapers'
 import * as cases from '#contract/cases'
-import { getMember, putStanding, transferMember } from '#contract/members'
+import { getMember, putMember, putStanding, transferMember } from '#contract/members'
 import { amendGathering } from '#contract/record'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
@@ -13,7 +13,8 @@ import type { Answers, Member } from '#procedures'
 import { addDays, dayInWords } from '#rules'
 import { standingVectors } from '#rules/vectors'
 import { agreed } from '../../test/agreed.ts'
-import { registerMembers } from '../../test/membership.ts'
+import { foundGroup } from '../../test/group.ts'
+import { memberBody, registerMembers } from '../../test/membership.ts'
 import { doWhole } from '../../test/passTime.ts'
 import { readPdf } from '../../test/pdf.ts'
 import { opening, resolve, stepIn, takeIn } from '../../test/standing.ts'
@@ -140,6 +141,7 @@ describe('the vectors, on the server and on paper', () => {
 test('whoever is suspended comes back, and was no member in between', async () => {
   await on('2031-01-10')
   const member = await somebody()
+  await foundGroup(place, branch, '第一党小组', [member.memberId])
   await write(member, 'ABROAD', { on: '2030-12-01' })
   await decide(member, 'SUSPENDED_SETTLED')
   await on('2031-06-10')
@@ -147,6 +149,7 @@ test('whoever is suspended comes back, and was no member in between', async () =
   await decide(member, 'RESTORED')
   expect(await record(member)).toMatchObject({ membership: 'NORMAL', mobility: 'RESIDENT', counts: true, joinedOn: '2005-07-01' })
   expect(await onRoster(member, '2031-03-01')).toBeUndefined()
+  expect((await onRoster(member, '2031-06-10'))?.groupId).toBe((await record(member)).groupId)
 })
 
 test('a death counts from its day, and what was asked about the dead is not approved any more', async () => {
@@ -292,8 +295,32 @@ describe('what does not end a membership', () => {
 
   test('the secretary alone, once it is suspended', async () => {
     const { memberId } = await somebody({ membership: 'SUSPENDED' })
-    const body = { stage: 'FORMER', membership: 'TERMINATED', joinedOn: '2005-07-01', fullMemberOn: '2006-07-01' } as const
+    const body = {
+      stage: 'FORMER',
+      membership: 'TERMINATED',
+      joinedOn: '2005-07-01',
+      fullMemberOn: '2006-07-01',
+      reason: '录错了',
+    } as const
     expect((await secretary.refusal(putStanding, { params: { organisationId: branch.id, memberId }, body })).code).toBe('AGREEMENT_NEEDED')
+  })
+
+  test.each([
+    { contact: 'LOST_CONTACT', lostContactSince: '2030-01-01' },
+    { mobility: 'ABROAD' },
+    { joinedOn: '2004-07-01' },
+    { stage: 'FORMER', membership: 'TERMINATED' },
+  ] as const)('nor does the form change %o: a correction takes a reason and the superior, and stands in the ledger', async (axes) => {
+    const { identityNumber } = memberBody()
+    const member = await somebody({ identityNumber })
+    const params = { organisationId: branch.id, memberId: member.memberId }
+    const body = memberBody({ name: member.name, identityNumber, version: 1, ...axes })
+    expect((await secretary.refusal(putMember, { params, body })).fields).toMatchObject([{ path: 'body.reason' }])
+    const { code, detail } = await secretary.refusal(putMember, { params, body: { ...body, reason: '抄错了行' } })
+    expect([code, detail]).toEqual(['AGREEMENT_NEEDED', expect.stringContaining('抄错了行')])
+    await agreed(committee, () => secretary.call(putStanding, { params, body: { ...axes, reason: '抄错了行' } }))
+    const kind = 'stage' in axes ? 'CORRECTED_OUT' : 'CORRECTED'
+    expect(await record(member)).toMatchObject({ ...axes, changes: [{ kind: 'REGISTERED' }, { kind, paper: '抄错了行' }] })
   })
 
   test('whoever proposes it does not answer for the member', async () => {

@@ -1,7 +1,7 @@
 /** Years of a small province, all of them past, so that no test depends on today. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { getMember, putMember, transferMember } from '#contract/members'
+import { getMember, putMember, putStanding, transferMember } from '#contract/members'
 import type { BodyIn } from '#contract/operation'
 import { putChange } from '#contract/organisations'
 import { countStatistics, getStatistics, getStatisticsPaper, listCounted, lockStatistics } from '#contract/statistics'
@@ -155,7 +155,7 @@ test('who wants to join is counted at the stage of 31 December, by the days on t
   const params = { organisationId: branch.id, memberId: randomUUID() }
   const body = memberBody({ ...activist, name: '手改的', stage: 'APPLICANT', branchSince: '2025-01-01' })
   await admin.call(putMember, { params, body })
-  await admin.call(putMember, { params, body: { ...body, stage: 'ACTIVIST', version: (await admin.call(getMember, { params })).version } })
+  await agreed(department, () => admin.call(putStanding, { params, body: { stage: 'ACTIVIST', reason: '录错了' } }))
   await decide(await enter('申请', '去世的', { ...activist, branchSince: '2025-01-01' }), 'DIED', '2026-01-01')
   const staged = (year: number) => Promise.all(['APPLICANT', 'ACTIVIST'].map((stage) => names('申请', year, `stage.${stage}`)))
   expect(await staged(2024)).toEqual([['按材料的'], []])

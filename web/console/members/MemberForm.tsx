@@ -30,7 +30,7 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
   return (
     <Form
       draft={draft}
-      asks={useMemberQuestions(branchId, draft)}
+      asks={useMemberQuestions(branchId, draft, latest)}
       action={saving}
       onSend={(input) => saving.run({ params, body: { ...input, identityNumber: input.identityNumber.toUpperCase() } })}
       readAgain={async () => {

@@ -32,6 +32,7 @@ export const blank: Input = {
   mobility: 'RESIDENT',
   flowDestination: '',
   groupId: null,
+  reason: '',
 }
 
 /** What is on record, as a form takes it. */
@@ -58,6 +59,7 @@ export function filled(member: Member, numbers: Numbers): Input {
     flowDestination,
     groupId,
     version,
+    reason: '',
     ...numbers,
   }
 }

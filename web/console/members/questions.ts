@@ -1,4 +1,4 @@
-import { contacts, genders, memberships, mobilities, stages } from '#contract/members'
+import { contacts, genders, memberships, mobilities, stages, standingItems } from '#contract/members'
 import { listChildOrganisations } from '#contract/organisations'
 import { useT } from '../../shared/i18n.ts'
 import type { Named, Question, Questions } from '../../shared/questions.ts'
@@ -6,14 +6,20 @@ import { useOperation } from '../../shared/query.ts'
 import type { Draft } from '../field/draft.ts'
 import { educations, ethnicities, withOwn } from './codes.ts'
 import { bornOnOf, type Input } from './input.ts'
+import type { Member } from './member.ts'
 import { useCodeWords } from './words.ts'
 
 /** What is asked of a member: who it is, and where the person stands, on four axes that say nothing about each other. */
-export function useMemberQuestions(branchId: string, { value: input }: Draft<Input>): { title: string; asks: Questions<Input> }[] {
+export function useMemberQuestions(
+  branchId: string,
+  { value: input }: Draft<Input>,
+  onRecord: Member | null,
+): { title: string; asks: Questions<Input> }[] {
   const t = useT()
   const words = useCodeWords()
   const below = useOperation(listChildOrganisations, { params: { organisationId: branchId }, query: {} }).data?.items ?? []
   const groups = below.filter(({ kind }) => kind === 'GROUP')
+  const isCorrection = onRecord !== null && standingItems.some((item) => input[item] !== onRecord[item])
   const text = (name: keyof Input, longest: number, wide = false): Question<Input> => ({
     type: 'text',
     label: t(`console.member.${name}`),
@@ -64,6 +70,7 @@ export function useMemberQuestions(branchId: string, { value: input }: Draft<Inp
           also: (mobility) => (mobility === 'RESIDENT' ? { flowDestination: '' } : {}),
         },
         flowDestination: input.mobility !== 'RESIDENT' && text('flowDestination', 80),
+        reason: isCorrection && { ...text('reason', 200, true), hint: t('console.member.reasonHint') },
         groupId: groups.length > 0 && {
           type: 'one of',
           label: t('console.member.groupId'),
