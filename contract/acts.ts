@@ -92,7 +92,7 @@ export const acts: Record<string, { zh: string; en: string }> = {
   'papers.getDutyLedger': { zh: '导出应办事项台账', en: 'Export the ledger of duties' },
   'papers.getFloatingList': { zh: '导出流动党员名册', en: 'Export the list of floating members' },
   'papers.getGatheringLedger': { zh: '导出会议活动台账', en: 'Export the ledger of gatherings' },
-  'papers.getLetter': { zh: '开具证明信或介绍信', en: 'Write a letter of membership or transfer' },
+  'papers.getLetter': { zh: '开具党员证明信', en: 'Write a letter of membership' },
   'papers.getPaper': { zh: '打开会议文书', en: 'Open a paper of a gathering' },
   'plans.kit.published': { zh: '发布主题党日包', en: 'Publish a kit' },
   'plans.kit.withdrawn': { zh: '撤回主题党日包', en: 'Withdraw a kit' },

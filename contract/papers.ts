@@ -89,15 +89,14 @@ export const printPass = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN', 'ISSUER_KEY_NEEDED', 'BUSY'],
 })
 
-/** 党员证明信 for a short absence, 组织关系介绍信 for a transfer. Answers with a PDF. */
+/** 党员证明信 for a short absence. Answers with a PDF. */
 export const getLetter = operation({
   id: 'papers.getLetter',
   method: 'GET',
   path: `${registrationPath}/letter`,
-  summary: { zh: '党员证明信、组织关系介绍信', en: 'Letter of membership, letter of transfer' },
+  summary: { zh: '党员证明信', en: 'Letter of membership' },
   access: { may: 'write:floating', within: 'organisationId', side: 'HOME', expect: floatingWriters },
   params: idParams('organisationId', 'registrationId'),
-  query: z.strictObject({ kind: z.enum(['CERTIFICATE', 'TRANSFER']).default('CERTIFICATE') }),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'BUSY'],
 })

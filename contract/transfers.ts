@@ -64,7 +64,10 @@ export const listProposals = operation({
         name: z.string(),
         /** The branch that asks for them; null for oneself. */
         branchId: Id.nullable(),
-        committeeName: z.string(),
+        /** A committee, or another province. */
+        to: Sentence,
+        /** The committee of another province is not known here: it is to be answered as `addressee`. */
+        asksAddressee: z.boolean(),
         why: Sentence,
         /** What opens the case. */
         opening: z.object({ procedure: z.string(), version: z.int(), answers: z.record(z.string(), z.unknown()) }),

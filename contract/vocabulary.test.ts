@@ -40,7 +40,6 @@ const codes: readonly (readonly string[])[] = [
   ['ISSUER', 'ROOT', 'PARTNER'],
   ['STANDS', 'CORRECTED'],
   ['MET_AT_HOME', 'MET_AT_HOST', 'EXCUSED', 'OPEN', 'NOT_YET'],
-  ['CERTIFICATE', 'TRANSFER'],
   ['PDF', 'ZIP', 'EXCEL'],
   ['RUNNING', 'OPEN', 'LOCKING', 'LOCKED'],
   ['WAITING', 'WORKING', 'READY', 'FAILED'],

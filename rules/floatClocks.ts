@@ -11,6 +11,8 @@ export interface FloatFacts {
   state: FloatState
   outOn: string
   expectedBackOn: string | null
+  /** Where they went. */
+  areaCode: string
   fixed: boolean
   issuedOn: string | null
   validUntil: string | null
@@ -84,7 +86,11 @@ const kinds = {
   },
   'FLOW-TRANSFER': {
     tells: ['MEMBER', 'HOST'],
-    from: ({ fixed, reportedOn, state }) => (fixed && isHosted(state) ? reportedOn : null),
+    from({ fixed, reportedOn, state, areaCode, county, movedOn, outOn }) {
+      if (!fixed) return null
+      // In another province nobody takes them in here, so it runs from the day they went there.
+      return isHosted(state) ? reportedOn : areaCode.startsWith(county.slice(0, 2)) ? null : (movedOn ?? outOn)
+    },
     says: (due, { county }, from) => ({
       zh: `到${due}在固定地点满${months('FLOW-TRANSFER', from, county)}个月，商量转移组织关系。`,
       en: `From ${due} on, talk about a transfer.`,

@@ -9,8 +9,7 @@
  * MOVED          已变更地点 left that host for another place; the pass stays, the next host is to be reported at.
  * LOST_CONTACT   失联      followed up in vain; the pass rests. Found again, the member goes on as after a move.
  * RETURNED       已返回    back home, the pass inspected and ended.
- * TRANSFERRED    已转接    membership is on its way to the place of work; the pass has ended.
- * CLOSED         已办结    nothing is left to do.
+ * CLOSED         已办结    nothing is left to do; so also once the membership has been transferred.
  */
 import type { Sentence } from './rule.ts'
 
@@ -23,7 +22,6 @@ export const floatStates = [
   'MOVED',
   'LOST_CONTACT',
   'RETURNED',
-  'TRANSFERRED',
   'CLOSED',
 ] as const
 export type FloatState = (typeof floatStates)[number]
@@ -161,17 +159,6 @@ const steps = {
     leavesHost: true,
     final: true,
   },
-  TRANSFER: {
-    zh: '转接组织关系',
-    en: 'transfer membership',
-    from: open,
-    to: 'TRANSFERRED',
-    by: ['HOME'],
-    asks: { note: { zh: '请填写组织关系介绍信的编号。', en: 'Enter the number of the letter of introduction.' } },
-    pass: 'CLOSED',
-    leavesHost: true,
-    final: true,
-  },
   LOSE: {
     zh: '认定失联',
     en: 'declare contact lost',
@@ -187,7 +174,7 @@ const steps = {
   CLOSE: {
     zh: '办结',
     en: 'close',
-    from: ['RETURNED', 'TRANSFERRED', 'LOST_CONTACT'],
+    from: ['RETURNED', 'LOST_CONTACT'],
     to: 'CLOSED',
     by: ['HOME'],
     asks: { note: true },
@@ -212,7 +199,6 @@ export const floatStateWords: Record<FloatState, Sentence> = {
   MOVED: { zh: '已变更地点，待报到', en: 'moved, to report in' },
   LOST_CONTACT: { zh: '失去联系', en: 'contact lost' },
   RETURNED: { zh: '已返回', en: 'returned' },
-  TRANSFERRED: { zh: '已转接组织关系', en: 'transferred' },
   CLOSED: { zh: '已办结', en: 'closed' },
 }
 

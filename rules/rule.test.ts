@@ -195,6 +195,7 @@ describe('what an area lays down', () => {
       state: 'PASS_ISSUED',
       outOn: '2026-04-20',
       expectedBackOn: null,
+      areaCode: '530112',
       fixed: false,
       issuedOn: '2026-04-20',
       validUntil: '2027-04-19',

@@ -170,8 +170,18 @@ export const transfer = procedure({
       review: {
         ...known('今年的民主评议', 'This year’s review', 'one of'),
         options: {
-          DONE: say('已在转出支部参加', 'Done at the sending branch'),
+          DONE: say('已在转出前参加', 'Done before the transfer'),
           OPEN: say('还没有参加，报到后在接收支部参加', 'Not yet: at the receiving branch, after arriving'),
+        },
+      },
+      gradeYear: known('最近一次评议的年度', 'Year of the last review', 'year'),
+      grade: {
+        ...known('评定等次', 'Grade', 'one of'),
+        options: {
+          EXCELLENT: say('优秀', 'Excellent'),
+          QUALIFIED: say('合格', 'Qualified'),
+          BASICALLY_QUALIFIED: say('基本合格', 'Basically qualified'),
+          UNQUALIFIED: say('不合格', 'Not qualified'),
         },
       },
       days: { ...known('有效天数', 'Days of validity', 'number'), between: [1, 365] },

@@ -69,12 +69,6 @@ async function find(ctx: Context, services: Services, presented: string): Promis
 /** A pass that is none any more, and what to do: each reason has its own words. */
 export function ended({ passState, state }: Shown): DomainError {
   const says = (zh: string, en: string) => wrong('PASS_REFUSED', 'body.presented', zh, en)
-  if (state === 'TRANSFERRED') {
-    return says(
-      '此人的组织关系已经转出，活动证随之结束：请按正式党员接收，凭组织关系介绍信办理。',
-      'Their membership has been transferred and the pass ended with it: take them in as a member, by the letter of introduction.',
-    )
-  }
   if (state === 'RETURNED')
     return says('此人已经返回流出地，证已查验；再外出请先在家乡登记。', 'They have returned home; a new absence is registered there first.')
   if (passState === 'SUSPENDED')

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { StatusList } from '@sd-jwt/jwt-status-list'
 import { calculateJwkThumbprint, CompactSign, compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { takeIn, takeStep } from '#contract/floating'
+import { takeStep } from '#contract/floating'
 import { listParticipations } from '#contract/participations'
 import {
   bindPass,
@@ -20,7 +20,7 @@ import {
 import { type OpenTestHouse, openTestHouse } from '#house'
 import { verify } from '#pass'
 import { agreed } from '../../test/agreed.ts'
-import { begun, bound, deciding, issued, openStory, registered, shown, type Story, takenIn, today, trustOf } from '../../test/floating.ts'
+import { begun, bound, deciding, issued, openStory, registered, shown, type Story, today, trustOf } from '../../test/floating.ts'
 
 let place: OpenTestHouse
 let story: Story
@@ -132,23 +132,6 @@ test('one pass shown at two places at once is let in at both by people, and both
     [false, true],
     [true, true],
   ])
-})
-
-test('a member who was transferred is received as one, not by the pass', async () => {
-  const registrationId = await registered(story, story.memberId)
-  await issued(place, story, registrationId)
-  const phone = await bound(story.member)
-  await takenIn(story, phone)
-  await story.secretary.call(takeStep, {
-    params: { organisationId: story.home, registrationId, stepId: randomUUID() },
-    body: { action: 'TRANSFER', on: today, note: '甲党组〔2026〕1号' },
-  })
-  const refusal = await story.hostCommittee.refusal(takeIn, {
-    params: { organisationId: story.host, stepId: randomUUID() },
-    body: { presented: await shown(phone), on: today },
-  })
-  expect(refusal).toMatchObject({ code: 'PASS_REFUSED' })
-  expect(refusal.detail).toContain('组织关系介绍信')
 })
 
 test('a key that got out is withdrawn without another committee having to issue anything anew', async () => {

@@ -135,18 +135,6 @@ describe('the whole way', () => {
       flowDestination: '',
     })
   })
-
-  // Was: “lives and works here”, of a man in Kunming, from the day on which the letter for his transfer was written.
-  test('whose membership is on its way is where they went', async () => {
-    const { memberId, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    await secretary.call(takeStep, {
-      params: { organisationId: home, registrationId, stepId: randomUUID() },
-      body: { action: 'TRANSFER', on: today, note: '介绍信3号' },
-    })
-    await place.catchUp()
-    expect(await secretary.call(getMember, { params: { organisationId: home, memberId } })).toMatchObject({ mobility: 'FLOW_OUT' })
-  })
 })
 
 test('a gathering that is none of the organisation is not opened to guests, and not closed', async () => {
@@ -374,7 +362,7 @@ describe('at the host', () => {
     const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
     const params = { organisationId: home, registrationId }
     await secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { action: 'CERTIFY', on: today } })
-    const letter = await secretary.ask(getLetter, { params, query: { kind: 'CERTIFICATE' } })
+    const letter = await secretary.ask(getLetter, { params })
     const [presented = ''] = /Z\d{6}-\d{4}-\d{4}/.exec(readPdf(letter.body as Buffer).text) ?? []
     const gatheringId = await begun(story)
     const check = await hostRecorder.call(putDoorCheck, {

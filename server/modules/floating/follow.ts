@@ -78,7 +78,7 @@ async function followMemberHome(ctx: Context, { county, subjectId, nodeId, path,
       where r.county = ${county} and r.member_id = ${subjectId} and not ${isOver}`)
     return
   }
-  const isLeft = sql`r.organisation_id = ${data.from} and r.state not in ('RETURNED', 'CLOSED')`
+  const isLeft = sql`r.organisation_id = ${data.from} and not ${isOver}`
   for (const away of await select(ctx, sql`r.county = ${data.fromCounty} and r.member_id = ${subjectId} and ${isLeft}`)) {
     const note = '组织关系已转出'
     await settlePass(ctx, away, { side: 'HOME', pass: 'CLOSED' }, note)
@@ -96,7 +96,7 @@ async function followMember(ctx: Context, { county, subjectId, nodeId, data }: E
   const { areaCode, place, unit, state, lostSince, memberId } = stored
   const areas = await areaNames(ctx, [areaCode])
   const words = [areas.get(areaCode) ?? '', place, unit].filter((part) => part !== '').join(' ')
-  // They live elsewhere as long as they have not come back, also while their membership is on its way there.
+  // They live elsewhere as long as they have not come back.
   const axes: Axes =
     state !== 'RETURNED' && state !== 'CLOSED'
       ? { mobility: 'FLOW_OUT', destination: cut(words, 80), lostSince: state === 'LOST_CONTACT' ? lostSince : null }

@@ -105,24 +105,6 @@ const heard: Partial<Record<FloatAction, Partial<Record<Reader, (about: About) =
     HOST: ({ name }) =>
       say([`${name}已经返回家乡支部`, `${name} has returned home`], ['他不再在这里的名单上。', 'They are on no list here any more.']),
   },
-  TRANSFER: {
-    MEMBER: ({ home, note }) =>
-      say(
-        ['您的组织关系正在转出', 'Your membership is being transferred'],
-        [
-          `${home}已开出介绍信（${note}）。请凭信到新的党组织接转；没有接上以前，您仍是${home}的党员。`,
-          `${home} has written the letter (${note}). Hand it in at the new organisation; until then you belong to ${home}.`,
-        ],
-      ),
-    HOST: ({ name, note }) =>
-      say(
-        [`${name}的组织关系正在转出`, `The membership of ${name} is being transferred`],
-        [
-          `介绍信：${note}。活动证随之结束；转到您这里的，请凭信接收。`,
-          `Letter: ${note}. The pass ends with it; if they come to you, take them in by the letter.`,
-        ],
-      ),
-  },
   LOSE: {
     HOST: ({ name }) =>
       say(

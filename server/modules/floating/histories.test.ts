@@ -193,7 +193,7 @@ async function judge(world: World): Promise<void> {
   const { good, open } = await place.inside((ctx) =>
     ctx.get(sql<{ good: number; open: number }>`
       select (select count(*)::int from floating.pass where member_id = ${world.memberId} and state in ('ACTIVE', 'SUSPENDED')) as good,
-        (select count(*)::int from floating.registration where member_id = ${world.memberId} and state not in ('RETURNED', 'TRANSFERRED', 'CLOSED')) as open`),
+        (select count(*)::int from floating.registration where member_id = ${world.memberId} and state not in ('RETURNED', 'CLOSED')) as open`),
   )
   expect(good).toBeLessThanOrEqual(1)
   expect(open).toBeLessThanOrEqual(1)

@@ -44,7 +44,7 @@ export interface Stored extends FloatFacts, Place {
 }
 
 const columns = sql`r.*, r.organisation_id as home_id, (
-    select min(e.on_day) from floating.entry e where e.county = r.county and e.registration_id = r.id and e.action in ('RETURN', 'TRANSFER', 'CLOSE')
+    select min(e.on_day) from floating.entry e where e.county = r.county and e.registration_id = r.id and e.action in ('RETURN', 'CLOSE')
   ) as ended_on, (
     select min(day) from (
       select issued_on as day from floating.pass p where p.county = r.county and p.registration_id = r.id
@@ -58,7 +58,7 @@ export const isWithin = ({ outOn, endedOn, passFrom }: Stored, on: string): bool
   on >= outOn && (endedOn === null || on <= endedOn) && passFrom !== null && on >= passFrom
 
 /** SQL: has the absence ended? Over rows `r` of floating.registration. */
-export const isOver = sql<boolean>`r.state in ('RETURNED', 'TRANSFERRED', 'CLOSED')`
+export const isOver = sql<boolean>`r.state in ('RETURNED', 'CLOSED')`
 
 /**
  * Registrations that fit, optionally locked for a step. They are locked by a statement of its own: whoever waits for it then reads the pass that the other has
@@ -142,15 +142,14 @@ export async function presentRows(ctx: Context, rows: readonly Stored[]): Promis
   }))
 }
 
-/** The letter that was written last for this absence, with its number; a certificate only of the branch the member belongs to. */
+/** The letter that the branch of the member wrote last for this absence, with its number. */
 export const findLetter = (
   ctx: Context,
   { county, id, homeId }: Stored,
-  kind: 'CERTIFICATE' | 'TRANSFER',
 ): Promise<{ number: string; on: string; code: string | null } | undefined> =>
   ctx.find(sql<{ number: string; on: string; code: string | null }>`
     select note as number, on_day as on, letter_code as code from floating.entry where county = ${county} and registration_id = ${id}
-      and ${kind === 'TRANSFER' ? sql`action = 'TRANSFER'` : sql`action = 'CERTIFY' and letter_of = ${homeId}`} order by at desc limit 1`)
+      and action = 'CERTIFY' and letter_of = ${homeId} order by at desc limit 1`)
 
 /** What was written for another absence than the one registered now is good no more; the branch is asked for a new one. */
 export const endLetters = (ctx: Context, { county, id }: Stored): Promise<unknown> =>
@@ -171,7 +170,7 @@ export async function present(ctx: Context, stored: Stored, allowed: Pick<Whole,
         p.co_signed_on, p.reason from floating.pass p where p.county = ${county} and p.registration_id = ${id}
       order by p.made_at desc limit 1`),
     leftTogether(ctx, stored),
-    findLetter(ctx, stored, 'CERTIFICATE'),
+    findLetter(ctx, stored),
   ])
   if (row === undefined) throw new DomainError('NOT_FOUND')
   const names = await namesOf(

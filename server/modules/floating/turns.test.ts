@@ -167,7 +167,7 @@ test('a letter is good no more once contact was lost, or the absence is over', a
   const take = (body: Omit<BodyIn<typeof takeStep>, 'on'>) =>
     secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { on: today, ...body } })
   expect((await take({ action: 'CERTIFY' })).hasLetter).toBe(true)
-  const letter = await secretary.ask(getLetter, { params, query: { kind: 'CERTIFICATE' } })
+  const letter = await secretary.ask(getLetter, { params })
   const [presented = ''] = /Z[\d-]{16}/.exec(readPdf(letter.body as Buffer).text) ?? []
   for (const how of ['PHONE', 'VISIT', 'FAMILY'] as const) await take({ action: 'CONTACT', how })
   await take({ action: 'LOSE', note: '找过' })
@@ -214,7 +214,7 @@ test('no two letters of a branch have one number, and none outlives the absence 
 
   const printed = async (memberId: string, of: string) => {
     const member = await place.signIn('MEMBER', '甲村党支部', { memberId })
-    const asked = { params: { organisationId: home, registrationId: of }, query: { kind: 'CERTIFICATE' as const } }
+    const asked = { params: { organisationId: home, registrationId: of } }
     return [(await member.ask(getMyLetter)).status, (await secretary.ask(getLetter, asked)).status]
   }
   expect(await printed(second, registrationId)).toEqual([200, 200])

@@ -38,10 +38,8 @@ test('a printed pass is good beside the one on the phone, and the same id prints
 })
 
 test('letters and the list', async () => {
-  for (const kind of ['CERTIFICATE', 'TRANSFER'] as const) {
-    const letter = await story.secretary.ask(getLetter, { params: { organisationId: story.home, registrationId }, query: { kind } })
-    expect((letter.body as Buffer).subarray(0, 5).toString()).toBe('%PDF-')
-  }
+  const letter = await story.secretary.ask(getLetter, { params: { organisationId: story.home, registrationId } })
+  expect((letter.body as Buffer).subarray(0, 5).toString()).toBe('%PDF-')
   const { body } = await story.secretary.ask(getFloatingList, { params: { organisationId: story.home } })
   const book = new exceljs.Workbook()
   await book.xlsx.load(body as never)

@@ -48,7 +48,6 @@ export async function writePass(
 }
 
 interface LetterOf {
-  kind: 'CERTIFICATE' | 'TRANSFER'
   name: string
   home: Node
   place: string
@@ -62,26 +61,24 @@ interface LetterOf {
 /** These are nobody's business on a letter. */
 const unsaid: readonly string[] = ['RETIREMENT_MOVE', 'OTHER']
 
-/** 党员证明信 or 党员组织关系介绍信, to be signed and sealed by hand. */
+/** 党员证明信, to be signed and sealed by hand. */
 export async function writeLetter(
-  { kind, name, home, place, reason, from, until, written }: LetterOf,
+  { name, home, place, reason, from, until, written }: LetterOf,
   now: Date,
   today: string,
 ): Promise<Buffer> {
   const day = written?.on ?? today
-  const days = kind === 'CERTIFICATE' && until !== null && until >= day ? String(daysFrom(day, until)) : '　　'
-  const title = kind === 'CERTIFICATE' ? '党员证明信' : '党员组织关系介绍信'
+  const days = until !== null && until >= day ? String(daysFrom(day, until)) : '　　'
+  const title = '党员证明信'
   const sheet = new Sheet(await fonts(), { title, foot: `${home.name}　${title}`, at: now })
   sheet.title(title)
   sheet.right(written?.number ?? '第　　　号', small)
   sheet.gap(10)
   sheet.paragraph('　　　　　　　　党组织：', undefined, 0)
   sheet.paragraph(
-    kind === 'CERTIFICATE'
-      ? `${name}同志是中国共产党党员，组织关系在${home.name}。自${dayInWords(from)}起外出${unsaid.includes(reason) ? '' : floatReasons.words[reason].zh}${place === '' ? '' : `，地点是${place}`}${until === null ? '' : `，预计${dayInWords(until)}返回`}，请准予参加组织生活。`
-      : `${name}同志是中国共产党党员，组织关系在${home.name}，现到${place === '' ? '你处' : place}工作、生活，请接转其组织关系。党费已交至　　年　　月。`,
+    `${name}同志是中国共产党党员，组织关系在${home.name}。自${dayInWords(from)}起外出${unsaid.includes(reason) ? '' : floatReasons.words[reason].zh}${place === '' ? '' : `，地点是${place}`}${until === null ? '' : `，预计${dayInWords(until)}返回`}，请准予参加组织生活。`,
   )
-  sheet.paragraph(kind === 'CERTIFICATE' ? `本信有效期${days}天。` : '本介绍信有效期　　天。')
+  sheet.paragraph(`本信有效期${days}天。`)
   sheet.gap(body.lead)
   sheet.right(home.name)
   sheet.right(`（盖章）${dayInWords(day)}`)
@@ -92,6 +89,6 @@ export async function writeLetter(
     sheet.centred(`在流入地参加活动时出示：扫码或输入 ${written.code}，参加情况记回所在支部。`, note)
     sheet.gap(10)
   }
-  sheet.paragraph(`依据：${citationOf(kind === 'CERTIFICATE' ? 'FLOW-CERTIFICATE' : 'FLOW-TRANSFER')}`, note, 0)
+  sheet.paragraph(`依据：${citationOf('FLOW-CERTIFICATE')}`, note, 0)
   return sheet.finish(1)
 }

@@ -81,28 +81,21 @@ async function readLedger<Row>(
   return async () => ({ content: await ledger.write(node, year, rows), mediaType: excel, name: fileName([node.name, name], 'xlsx') })
 }
 
-type LetterKind = 'CERTIFICATE' | 'TRANSFER'
-
 /**
  * What stands in a letter: who goes where, and under which number it was written.
- * @throws DomainError NOT_FOUND for whoever is no member any more, and for a certificate when they are back
+ * @throws DomainError NOT_FOUND for whoever is no member any more, or is back
  */
-async function readLetter(
-  ctx: Context,
-  registration: Awaited<ReturnType<typeof findRegistration>>,
-  kind: LetterKind,
-  mustBeWritten = false,
-) {
+async function readLetter(ctx: Context, registration: Awaited<ReturnType<typeof findRegistration>>, mustBeWritten = false) {
   const { id, county, memberId, homeId, name, place, reason, outOn, expectedBackOn, endedOn } = registration
   const [home, member] = await Promise.all([findNode(ctx, homeId), memberOf(ctx, county, memberId)])
-  if (home === undefined || member?.attends !== true || (kind === 'CERTIFICATE' && endedOn !== null)) throw new DomainError('NOT_FOUND')
+  if (home === undefined || member?.attends !== true || endedOn !== null) throw new DomainError('NOT_FOUND')
   ctx.audit({ operation: 'papers.getLetter', county: home.county, subjectId: id, rows: 1 })
-  const written = await findLetter(ctx, registration, kind)
+  const written = await findLetter(ctx, registration)
   if (mustBeWritten && written === undefined) throw new DomainError('NOT_FOUND')
-  const letter = { kind, home, name, place, reason, from: outOn, until: expectedBackOn, written }
+  const letter = { home, name, place, reason, from: outOn, until: expectedBackOn, written }
   return async () => ({
     content: await writeLetter(letter, ctx.now, dayOf(ctx.now)),
-    name: fileName([home.name, name, kind === 'TRANSFER' ? '组织关系介绍信' : '党员证明信'], 'pdf'),
+    name: fileName([home.name, name, '党员证明信'], 'pdf'),
   })
 }
 
@@ -143,14 +136,14 @@ export function routes(services: Services): Handled[] {
     ),
     handlePaper(
       contract.getLetter,
-      async (ctx, { node, params, query }) => readLetter(ctx, await findRegistration(ctx, node, params.registrationId), query.kind),
+      async (ctx, { node, params }) => readLetter(ctx, await findRegistration(ctx, node, params.registrationId)),
       undefined,
       standing,
     ),
     handlePaper(contract.getMyLetter, async (ctx) => {
       const own = await ownRegistration(ctx)
       if (own === undefined) throw new DomainError('NOT_FOUND')
-      return readLetter(ctx, own, 'CERTIFICATE', true)
+      return readLetter(ctx, own, true)
     }),
     handlePaper(getMyLedgerPaper, async (ctx, { query }) => {
       const ledger = await myLedger(ctx, services, yearOf(ctx, query.year))

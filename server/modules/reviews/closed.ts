@@ -1,6 +1,6 @@
 /** Reviews that are over, as the duties of a branch read them. */
 import { type Context, type Node, sql } from '#platform'
-import { peopleOf } from './read.ts'
+import { type Grade, peopleOf } from './read.ts'
 
 export interface ClosedReview {
   organisationId: string
@@ -33,8 +33,6 @@ export async function ratingNow(
   return { year: review.year, people: await peopleOf(ctx, { county, organisationId: id, year: review.year }) }
 }
 
-/** Has this member been reviewed for this year, in a branch of this county that the caller reaches? Nothing is told of how. */
-export const isReviewed = async (ctx: Context, county: string, memberId: string, year: string): Promise<boolean> =>
-  (await ctx.find(sql`
-    select from reviews.person p join reviews.review r using (county, organisation_id, year)
-    where county = ${county} and p.member_id = ${memberId} and year = ${year} and r.state = 'CLOSED'`)) !== undefined
+/** For their letter of introduction: the year of a member's last closed review, in whichever branch, and their grade; whoever was on probation has none. */
+export const lastReviewOf = (ctx: Context, county: string, memberId: string) =>
+  ctx.find(sql<{ year: string; grade: Grade | null }>`select year, grade from reviews.last_of(${county}, ${memberId})`)

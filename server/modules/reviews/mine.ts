@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { MyLife } from '#contract/life'
 import { reviewedMay } from '#contract/steps'
-import { rosterOf } from '#members'
+import { ownCounties, rosterOf } from '#members'
 import { type Context, DomainError, type Node, type Secrets, sql } from '#platform'
 import { myBirthday } from './partyDays.ts'
 import { openAssessment } from './papers.ts'
@@ -45,25 +45,31 @@ const nothing: z.output<typeof MyLife> = {
   birthday: null,
 }
 
+/** For each year the review that was last closed with me in it, in whichever branch I was then; the latest first. */
+export const myLetters = async (ctx: Context, { memberId, branch }: Self) =>
+  ctx.query(sql<{ year: string; organisationId: string }>`
+    select distinct on (year) year, organisation_id from reviews.person p join reviews.review r using (county, organisation_id, year)
+    where county = any(${[branch.county, ...(await ownCounties(ctx))]}::text[]) and p.member_id = ${memberId} and r.state = 'CLOSED'
+    order by year desc, r.closed_on desc`)
+
 export async function myLife(ctx: Context, secrets: Secrets): Promise<z.output<typeof MyLife>> {
   const found = findSelf(ctx)
   if (found === undefined) return nothing
   const { memberId, branch } = found
-  const reviews = await ctx.query(sql<{ year: string; state: State; ballots: number; own: boolean }>`
-    select r.year, r.state, r.ballots, exists (select from reviews.person p where p.county = r.county and p.organisation_id = r.organisation_id and p.year = r.year
-      and p.member_id = ${memberId}) as own
-    from reviews.review r where r.county = ${branch.county} and r.organisation_id = ${branch.id} order by r.year desc`)
-  const [talks, birthday, members] = await Promise.all([
+  const current = await ctx.find(sql<{ year: string; state: State; ballots: number }>`
+    select year, state, ballots from reviews.review where county = ${branch.county} and organisation_id = ${branch.id} and state <> 'CLOSED'
+    order by year desc limit 1`)
+  const [letters, talks, birthday, members] = await Promise.all([
+    myLetters(ctx, found),
     myTalks(ctx, branch, memberId),
     myBirthday(ctx, branch, memberId),
     rosterOf(ctx, branch),
   ])
-  const current = reviews.find(({ state }) => state !== 'CLOSED')
   return {
     organisationId: branch.id,
     organisationName: branch.name,
     review: current === undefined ? null : await myReview(ctx, secrets, found, current),
-    letters: reviews.filter(({ state, own }) => state === 'CLOSED' && own).map(({ year }) => year),
+    letters: letters.map(({ year }) => year),
     talks,
     branch: members.map((member) => ({ memberId: member.memberId, name: member.name })),
     birthday,

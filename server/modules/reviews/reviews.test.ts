@@ -13,12 +13,15 @@ import * as attendance from '#contract/attendance'
 import * as reviews from '#contract/reviews'
 import * as cases from '#contract/cases'
 import * as life from '#contract/life'
+import { getMyMember } from '#contract/members'
 import { listMyTasks } from '#contract/tasks'
 import * as talks from '#contract/talks'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { setSeats } from '#organisations'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
+import { readPdf } from '../../test/pdf.ts'
+import { paperOf, transferMember } from '../../test/transfer.ts'
 import { vote } from '../../test/voter.ts'
 import { earlierToday } from '../../test/gathering.ts'
 
@@ -368,4 +371,21 @@ test('a political birthday is the day of joining; an oath is noted on a gatherin
   await recorder.call(life.putOath, { ...of, body: { note: '由李阿普领誓' } })
   const { oaths } = await recorder.call(life.getPartyDays, { params: inBranch({}), query: { month: today.slice(0, 7) } })
   expect(oaths).toMatchObject([{ title: '主题党日：重温入党誓词', note: '由李阿普领誓' }])
+})
+
+test('grade and letter go along with a member, also when they move a second time', async () => {
+  const hand = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', name: string) => ({
+    who: await place.signIn(role, name),
+    at: place.node(name),
+  })
+  const [here, there] = [await hand('COMMITTEE_ADMIN', '甲镇党委'), await hand('COMMITTEE_ADMIN', '乙镇党委')]
+  const [first, second] = [await hand('BRANCH_SECRETARY', branch), await hand('BRANCH_SECRETARY', '丙村党支部')]
+  const who = { memberId: id(3), name: (await member(3).call(getMyMember))?.name ?? '' }
+  await transferMember(who, { branch: first, sender: here, receiver: there, home: second })
+  expect.soft((await member(3).call(life.getMyLife)).letters).toEqual([year])
+  expect
+    .soft((await member(3).ask(reviews.getMyLetter, { params: { year } })).body)
+    .toMatchObject({ grade: 'EXCELLENT', organisationName: branch })
+  const caseId = await transferMember(who, { branch: second, sender: there, receiver: here, home: first })
+  expect(readPdf(await paperOf(here, caseId, 'issue')).text).toContain(`已在转出前参加；${year}年度评为优秀。`)
 })

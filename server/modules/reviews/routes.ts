@@ -2,10 +2,11 @@ import * as ballots from '#contract/ballots'
 import * as contract from '#contract/reviews'
 import * as life from '#contract/life'
 import * as talks from '#contract/talks'
+import { findNode } from '#organisations'
 import { type Context, handle, handleGuarded, type Handled, handleInSteps, handleReading, type Node, type Services, wrong } from '#platform'
 import { cast, openBallot, reachBox, seedOf } from './box.ts'
 import { Keeper } from './keeper.ts'
-import { myLife, self } from './mine.ts'
+import { myLetters, myLife, self } from './mine.ts'
 import { amend, close, notOneself, opine } from './opinions.ts'
 import { assess, myLetter, openPapers } from './papers.ts'
 import { partyDays, putOath } from './partyDays.ts'
@@ -92,9 +93,11 @@ function own({ secrets }: Services, keeper: Keeper, tokens: Tokens): Handled[] {
       },
       arithmetic,
     ),
-    handle(contract.getMyLetter, (ctx, { params }) => {
-      const { branch, memberId } = self(ctx)
-      return myLetter(ctx, secrets, branch, params.year, memberId)
+    handle(contract.getMyLetter, async (ctx, { params }) => {
+      const me = self(ctx)
+      const written = (await myLetters(ctx, me)).find(({ year }) => year === params.year)
+      const there = written && (await findNode(ctx, written.organisationId))
+      return myLetter(ctx, secrets, there ?? me.branch, params.year, me.memberId)
     }),
     handle(talks.putMyTalk, (ctx, { params, body }) => {
       const { branch, memberId } = self(ctx)

@@ -5,7 +5,7 @@ import { atBranch, holdsMembers, introduced, type Known, memberOf, mustBeFreeToG
 import { findNode, getOrganisation, whoElse } from '#organisations'
 import { cannot, type Context, inTurn, type Node, type Services, sql, tell, wrong } from '#platform'
 import type { Answers } from '#procedures'
-import { isReviewed } from '#reviews'
+import { lastReviewOf } from '#reviews'
 import { addMonths, dayInWords, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
 import { awaitedAt, chosenOf, keepRow, memberIdOf, ownerOf, refuseExpired, textOf } from './row.ts'
 
@@ -70,7 +70,7 @@ async function letterFor(ctx: Context, whole: Whole): Promise<Answers> {
   const { gender, ethnicity, stage, bornOn, identityMasked } = await atBranch(ctx, branch, (there) =>
     introduced(there, county, member.memberId),
   )
-  const reviewed = await atBranch(ctx, committee, (there) => isReviewed(there, county, member.memberId, today.slice(0, 4)))
+  const reviewed = await atBranch(ctx, committee, (there) => lastReviewOf(there, county, member.memberId))
   const { nameFull, particulars } = await getOrganisation(ctx, committee.id)
   const issuerContact = [particulars.postalAddress, particulars.contactPhone].filter(Boolean).join('，')
   const wanted = rows.at(-1)?.answers['wanted']
@@ -92,7 +92,8 @@ async function letterFor(ctx: Context, whole: Whole): Promise<Answers> {
     stage,
     identity: identityMasked,
     duesUntil: (await duesOnRecord(ctx, branch, member.memberId)) ?? textOf(life.answers, 'duesUntil'),
-    review: reviewed ? 'DONE' : 'OPEN',
+    review: reviewed?.year === today.slice(0, 4) ? 'DONE' : 'OPEN',
+    ...(reviewed?.grade && { gradeYear: reviewed.year, grade: reviewed.grade }),
     days,
     validUntil: day,
     reckoning: sentence,

@@ -1,5 +1,6 @@
-/** 应转尽转: a floating member who has been with one host for half a year is proposed a transfer, with every answer given. Source: FLOW-TRANSFER. */
+/** 应转尽转: a floating member who has been at one place for half a year is proposed a transfer, with every answer that is known. Source: FLOW-TRANSFER. */
 import { committeeOf } from '#cases'
+import { otherProvinces } from '#contract/codes'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listProposals } from '#contract/transfers'
@@ -20,23 +21,22 @@ export async function proposalsFor(ctx: Context): Promise<Proposal[]> {
   const going = await ctx.query(sql<{ memberId: string }>`
     select member_id from transfers.transfer where is_open and member_id = any(${settled.map(({ memberId }) => memberId)}::uuid[])`)
   const proposals: Proposal[] = []
-  for (const { memberId, name, homeId, hostId, reportedOn, since, isTalkedOver } of settled) {
-    const host = going.some((one) => one.memberId === memberId) ? undefined : await findNode(ctx, hostId)
-    const to = host && (await committeeOf(ctx, host))
-    if (host === undefined || to === undefined) continue
-    const [came, source] = [dayInWords(reportedOn, ''), cite('FLOW-TRANSFER')]
-    const committee = { entryId: to.id, name: to.name, organisationId: to.id }
-    const answers = { member: { memberId, name }, where: 'INSIDE', committee, cause: 'SETTLED' }
+  for (const { memberId, name, homeId, hostId, areaCode, cameOn, since, isTalkedOver } of settled) {
+    const there = going.some((one) => one.memberId === memberId) ? undefined : await destinationOf(ctx, hostId, areaCode)
+    if (there === undefined) continue
+    const [came, source] = [dayInWords(cameOn, ''), cite('FLOW-TRANSFER')]
+    const answers = { member: { memberId, name }, ...there.answers, cause: 'SETTLED' }
     proposals.push({
       memberId,
       name,
       since,
       isTalkedOver,
       branchId: memberId === subjectId ? null : homeId,
-      committeeName: to.name,
+      to: there.to,
+      asksAddressee: hostId === null,
       why: {
-        zh: `${came.zh}到${host.name}报到，地点固定，已满半年。${source.zh}`,
-        en: `With ${host.name} since ${came.en}, at a fixed place for half a year. ${source.en}`,
+        zh: `${came.zh}到${there.at.zh}，地点固定，已满半年。${source.zh}`,
+        en: `Came to ${there.at.en} on ${came.en}, and has been at a fixed place for half a year. ${source.en}`,
       },
       opening: { procedure: 'transfer', version: findProcedure('transfer')?.version ?? 1, answers },
     })
@@ -44,14 +44,28 @@ export async function proposalsFor(ctx: Context): Promise<Proposal[]> {
   return proposals
 }
 
+/** Where somebody is, and to whom their letter would go: the committee of their host, or another province. */
+async function destinationOf(ctx: Context, hostId: string | null, areaCode: string) {
+  if (hostId === null) {
+    const province = areaCode.slice(0, 2)
+    const to = otherProvinces.words[province]
+    return to && { at: to, to, answers: { where: 'OUTSIDE', province } }
+  }
+  const host = await findNode(ctx, hostId)
+  const above = host && (await committeeOf(ctx, host))
+  if (host === undefined || above === undefined) return undefined
+  const committee = { entryId: above.id, name: above.name, organisationId: above.id }
+  return { at: { zh: host.name, en: host.name }, to: { zh: above.name, en: above.name }, answers: { where: 'INSIDE', committee } }
+}
+
 /** It stands on the member's 今天 until they ask, or their branch has talked it over with them. */
 export const proposedTasks = async (ctx: Context): Promise<Task[]> =>
   (await proposalsFor(ctx))
     .filter(({ isTalkedOver }) => !isTalkedOver)
-    .map(({ memberId, committeeName, since }) => ({
+    .map(({ memberId, to, since }) => ({
       key: `transfers ${memberId}`,
       kind: 'transfers.proposed',
-      title: { zh: `建议把组织关系转到${committeeName}`, en: `You could transfer to ${committeeName}` },
+      title: { zh: `建议把组织关系转到${to.zh}`, en: `You could transfer to ${to.en}` },
       note: { zh: '您在那里已满半年。申请已经填好，看一眼就能交。', en: 'You have been there for half a year. The form is filled in.' },
       act: { zh: '看一看', en: 'Have a look' },
       href: '/transfers',

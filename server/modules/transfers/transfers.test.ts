@@ -432,6 +432,23 @@ describe('beyond the province', () => {
     await stepAt(sender, caseId, 'cancel', { reason: '不去了' })
   })
 
+  test('whoever has settled in another province is proposed it too, and asked only for the committee there', async () => {
+    const { branch, sender } = hands
+    const member = await somebody('陈在粤')
+    const params = { organisationId: branch.at.id, registrationId: randomUUID() }
+    const [destination, outOn] = [{ areaCode: '441900', fixed: true }, addMonths(today(), -7)]
+    await branch.who.call(putRegistration, { params, body: { memberId: member.memberId, reason: 'WORK', destination, outOn } })
+    await place.catchUp()
+    const { items } = await branch.who.call(listProposals)
+    expect(items).toMatchObject([{ name: '陈在粤', to: { zh: '广东省' }, asksAddressee: true }])
+    const caseId = await openAt(branch, 'transfer', { ...items[0]?.opening.answers, addressee: '中共东莞市长安镇委员会' })
+    await drive.confirmTransfer(branch, caseId)
+    await approveTransfer(sender, caseId)
+    await stepAt(sender, caseId, 'receipt', { receivedOn: today() })
+    await place.catchUp()
+    expect(await branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED' })
+  })
+
   test('whoever has left by paper has no record and no post here', async () => {
     const member = await somebody('李南下')
     const own = await place.signIn('MEMBER', '甲村党支部', member)

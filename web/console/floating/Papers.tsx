@@ -1,4 +1,4 @@
-/** Papers of a registration: the paper copy of the pass, the letter for a short absence, the letter that goes with a transfer, the file for a host outside. */
+/** Papers of a registration: the paper copy of the pass, the letter for a short absence, the file for a host outside. */
 import { useState } from 'react'
 import { getLetter, printPass } from '#contract/papers'
 import { getExchangeFile } from '#contract/passes'
@@ -15,14 +15,13 @@ interface PapersProps {
   registration: Registration
 }
 
-const papers = ['PASS', 'CERTIFICATE', 'TRANSFER', 'INTRODUCTION'] as const
+const papers = ['PASS', 'CERTIFICATE', 'INTRODUCTION'] as const
 type Paper = (typeof papers)[number]
 
 /** Is there such a paper now? What would say nothing is not offered. */
 const isThere: Record<Paper, (registration: Registration) => boolean> = {
   PASS: ({ pass }) => pass?.state === 'ACTIVE',
   CERTIFICATE: ({ hasLetter, state }) => hasLetter && isAway(state),
-  TRANSFER: ({ entries }) => entries.some(({ action }) => action === 'TRANSFER'),
   INTRODUCTION: () => true,
 }
 
@@ -34,7 +33,7 @@ export function Papers({ organisationId, registration }: PapersProps) {
   const { take, taking, problem } = useFile((paper: Paper) => {
     if (paper === 'PASS') return callForFile(printPass, { params: { ...params, copyId } })
     if (paper === 'INTRODUCTION') return callForFile(getExchangeFile, { params })
-    return callForFile(getLetter, { params, query: { kind: paper } })
+    return callForFile(getLetter, { params })
   })
   return (
     <>

@@ -148,7 +148,7 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
           hint: t(`console.floating.step.noteHint.${action}`, { least: waysToLook({ on: today, at: county }) }),
           wide: true,
           longest: 1000,
-          lines: action === 'TRANSFER' ? 1 : 2,
+          lines: 2,
         },
       }}
       ready={ready}

@@ -21,7 +21,6 @@ export const stateTones: Record<FloatState, Tone> = {
   MOVED: 'wait',
   LOST_CONTACT: 'late',
   RETURNED: 'calm',
-  TRANSFERRED: 'calm',
   CLOSED: 'calm',
 }
 

@@ -138,7 +138,7 @@ function Letter() {
 /** What the member may do now. */
 function Own({ my, registration }: { my: MyFloating; registration: Registration }) {
   const t = useT()
-  const [chosen, setOpen] = useState<'MOVE' | 'REPORT_BACK' | 'CHANGE' | 'BACK' | 'TRANSFER' | null>()
+  const [chosen, setOpen] = useState<'MOVE' | 'REPORT_BACK' | 'CHANGE' | 'BACK' | null>()
   const close = () => setOpen(null)
   // What came back refused is open again, until it is closed.
   const changed = useRefused(registerMyself, { registrationId: registration.id })
@@ -150,12 +150,7 @@ function Own({ my, registration }: { my: MyFloating; registration: Registration 
   const taken = waiting.filter(({ operation }) => operation === takeMyStep.id).map(({ body }) => (body as { action: string }).action)
   const may = registration.may.filter((action) => !taken.includes(action))
   const isNew = registration.state === 'REGISTERED_OUT'
-  const ways = [
-    may.includes('REPORT_BACK') && 'REPORT_BACK',
-    may.includes('MOVE') && 'MOVE',
-    isNew ? 'CHANGE' : 'BACK',
-    may.includes('REPORT_BACK') && 'TRANSFER',
-  ] as const
+  const ways = [may.includes('REPORT_BACK') && 'REPORT_BACK', may.includes('MOVE') && 'MOVE', isNew ? 'CHANGE' : 'BACK'] as const
   if (open === 'CHANGE') return <RegistrationForm my={my} before={registration} onDone={close} />
   return (
     <>
@@ -179,11 +174,14 @@ function Own({ my, registration }: { my: MyFloating; registration: Registration 
               </button>
             ),
         )}
+        {may.includes('REPORT_BACK') && (
+          <Link href="/services/transfer/apply" className="button outline">
+            {t('mobile.floating.step.TRANSFER')}
+          </Link>
+        )}
       </div>
       {open === 'BACK' && <BackSheet registration={registration} onClose={close} />}
-      {(open === 'MOVE' || open === 'REPORT_BACK' || open === 'TRANSFER') && (
-        <StepSheet key={open} registration={registration} way={open} onClose={close} />
-      )}
+      {(open === 'MOVE' || open === 'REPORT_BACK') && <StepSheet key={open} registration={registration} way={open} onClose={close} />}
     </>
   )
 }

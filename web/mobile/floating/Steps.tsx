@@ -19,15 +19,12 @@ interface StepProps {
 }
 
 /** A step of one's own, as the rules ask it; one that came back refused stands again as it was sent, under its id. */
-export function StepSheet({ registration, way, onClose }: StepProps & { way: 'MOVE' | 'REPORT_BACK' | 'TRANSFER' }) {
+export function StepSheet({ registration, way: action, onClose }: StepProps & { way: 'MOVE' | 'REPORT_BACK' }) {
   const t = useT()
-  const { id, homeName: branch, hostName: host, branchName } = registration
-  // 申请转移组织关系 is a word to the branch, which writes the letter.
-  const isWish = way === 'TRANSFER'
-  const action = isWish ? 'REPORT_BACK' : way
+  const { id, homeName: branch, hostName: host } = registration
   const { asks = {} } = floatSteps[action]
   const last = useRefused(takeMyStep, { registrationId: id })
-  const refused = last?.body.action === action && !isWish ? last : undefined
+  const refused = last?.body.action === action ? last : undefined
   const [stepId] = useState(() => refused?.params.stepId ?? newId())
   const { run, busy, problem: now } = useAction(takeMyStep)
   const problem = now ?? refused?.problem ?? null
@@ -38,13 +35,12 @@ export function StepSheet({ registration, way, onClose }: StepProps & { way: 'MO
   const [own, setOwn] = useState(refused?.body.note)
   // What is on record is filled in: nobody writes down twice what is known.
   const { draft } = useOperation(getMyLedger, { params: { year: thisYear() } }, { enabled: action === 'REPORT_BACK' }).data ?? {}
-  const text = own ?? (isWish ? branchName || host : draft) ?? ''
-  const note = isWish ? t('mobile.floating.transfer.wish', { to: text.trim() }) : text.trim()
-  const lines = isWish ? 2 : 8
+  const text = own ?? draft ?? ''
+  const note = text.trim()
   return (
     <FormSheet
-      title={t(`mobile.floating.step.${way}`)}
-      act={t(`mobile.floating.send.${way}`)}
+      title={t(`mobile.floating.step.${action}`)}
+      act={t(`mobile.floating.send.${action}`)}
       ready={asks.destination === undefined ? text.trim() !== '' : going.code !== ''}
       busy={busy}
       problem={problem}
@@ -65,27 +61,14 @@ export function StepSheet({ registration, way, onClose }: StepProps & { way: 'MO
       )}
       {asks.note !== undefined && (
         <Field
-          label={t(isWish ? 'mobile.floating.transfer.to' : 'mobile.floating.report.text', { branch })}
-          hint={t(
-            isWish
-              ? 'mobile.floating.transfer.hint'
-              : draft === undefined
-                ? 'mobile.floating.report.own'
-                : 'mobile.floating.report.drafted',
-            {
-              branch,
-            },
-          )}
+          label={t('mobile.floating.report.text', { branch })}
+          hint={t(draft === undefined ? 'mobile.floating.report.own' : 'mobile.floating.report.drafted', {
+            branch,
+          })}
           wrong={problem?.of('body.note')}
         >
           {(attributes) => (
-            <textarea
-              {...attributes}
-              rows={lines}
-              maxLength={isWish ? 80 : 1000}
-              value={text}
-              onChange={(event) => setOwn(event.target.value)}
-            />
+            <textarea {...attributes} rows={8} maxLength={1000} value={text} onChange={(event) => setOwn(event.target.value)} />
           )}
         </Field>
       )}

@@ -11,6 +11,7 @@ import { Empty } from '../../shared/states.tsx'
 import '../../shared/transfers/words.ts'
 import { Asked } from '../parts/Asked.tsx'
 import { Facts } from '../parts/Facts.tsx'
+import { Field } from '../parts/Field.tsx'
 import { Page } from '../parts/Page.tsx'
 import { Wrong } from '../parts/Wrong.tsx'
 
@@ -36,11 +37,13 @@ export function Proposals() {
   )
 }
 
-function Proposal({ name, branchId, committeeName, why, opening: body }: ReturnsOf<typeof listProposals>['items'][number]) {
+function Proposal({ name, branchId, to, asksAddressee, why, opening }: ReturnsOf<typeof listProposals>['items'][number]) {
   const t = useT()
   const say = useSay()
   const [, navigate] = useLocation()
   const [caseId] = useState(newId)
+  const [addressee, setAddressee] = useState('')
+  const body = asksAddressee ? { ...opening, answers: { ...opening.answers, addressee } } : opening
   const [own, there] = [useAction(openMyCase), useAction(openCase)]
   const { busy, problem } = branchId === null ? own : there
   async function ask() {
@@ -52,9 +55,16 @@ function Proposal({ name, branchId, committeeName, why, opening: body }: Returns
       <Facts
         rows={[
           [t('transfers.proposed.member'), name],
-          [t('transfers.proposed.to'), committeeName],
+          [t('transfers.proposed.to'), say(to)],
         ]}
       />
+      {asksAddressee && (
+        <Field label={t('transfers.proposed.addressee')}>
+          {(attributes) => (
+            <input {...attributes} maxLength={120} value={addressee} onChange={(event) => setAddressee(event.target.value)} />
+          )}
+        </Field>
+      )}
       <p>{t('transfers.proposed.means')}</p>
       <p className="note">{say(why)}</p>
       <Wrong problem={problem} />
