@@ -23,12 +23,16 @@ interface Place {
 
 const isMember = ({ me }: Who) => me.member !== null
 const writes = ({ post }: Who) => may(post, 'write:gathering')
+const keepsMembers = ({ post }: Who) => may(post, 'take:case') && may(post, 'read:member')
 
 const places = (who: Who): readonly Place[] => [
   { at: 'branch', href: '/year', name: 'mobile.year.title', shown: ({ post }) => may(post, 'read:plan') },
   { at: 'branch', href: '/members', name: 'mobile.members.title', shown: writes },
   { at: 'branch', href: '/dues/book', name: 'mobile.dues.book', shown: ({ post }) => may(post, 'keep:dues', post?.organisationId) },
   { at: 'branch', href: '/admissions', name: 'mobile.admission.title', shown: ({ post }) => may(post, 'read:member') },
+  { at: 'branch', href: '/organisation/cases/transfer', name: 'mobile.members.transfers', shown: keepsMembers },
+  { at: 'branch', href: '/organisation/cases/standing', name: 'mobile.members.changes', shown: keepsMembers },
+  { at: 'branch', href: '/organisation/cases/election', name: 'mobile.members.elections', shown: keepsMembers },
   { at: 'branch', href: '/groups', name: 'shared.groups.title', shown: ({ post }) => post?.role === 'BRANCH_SECRETARY' },
   { at: 'branch', href: '/reviews/branch', name: 'mobile.reviews.title', shown: ({ post }) => may(post, 'write:review') },
   { at: 'branch', href: '/organisation/cases', name: 'mobile.services.ofOrganisation', shown: ({ post }) => may(post, 'take:case') },
@@ -45,6 +49,7 @@ const places = (who: Who): readonly Place[] => [
   { at: 'life', href: '/pass', name: 'mobile.pass.title', shown: isMember },
   { at: 'life', href: '/floating/hosts', name: 'mobile.floating.hosts.title', shown: isMember },
   { at: 'life', href: `/floating/year/${thisYear()}`, name: 'mobile.floating.year.title', shown: isMember },
+  { at: 'life', href: '/services/transfer', name: 'mobile.members.ownTransfer', shown: isMember },
   { at: 'life', href: '/me/admission', name: 'mobile.admission.mine' },
   { at: 'life', href: '/me/record', name: 'mobile.mine.record', shown: isMember },
   { at: 'account', href: '/me/devices', name: 'mobile.devices.title' },

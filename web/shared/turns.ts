@@ -71,7 +71,10 @@ export function useTurns(fromRecords: readonly string[] = [], away?: string): Tu
     ...tasks.map(({ key, kind, title, note, act, href, postId, due, time, grave }) => ({
       key,
       title: say(title),
-      note: [say(note), due === null ? '' : t('shared.turn.until', { day: showUntil(due, time, language) })]
+      note: [
+        due === null ? say(note) : say(note).replace(/[。.]$/, ''),
+        due === null ? '' : t('shared.turn.until', { day: showUntil(due, time, language) }),
+      ]
         .filter((part) => part !== '')
         .join(' · '),
       act: say(act),

@@ -8,6 +8,7 @@ import { followOthers, look } from './follow.ts'
 import { ofGoing } from './going.ts'
 import { proposalsFor, proposedTasks } from './proposals.ts'
 import { listAt, stuckTasks } from './radar.ts'
+import { reportingTasks } from './reporting.ts'
 import { tables } from './tables.ts'
 import { ofWhole } from './whole.ts'
 
@@ -32,5 +33,5 @@ export const transfers: Module = {
   },
   projections: [followOthers],
   jobs: (services) => [look(services)],
-  tasks: (ctx) => (ctx.caller.post === null ? proposedTasks(ctx) : stuckTasks(ctx)),
+  tasks: async (ctx) => (ctx.caller.post === null ? [...(await reportingTasks(ctx)), ...(await proposedTasks(ctx))] : stuckTasks(ctx)),
 }

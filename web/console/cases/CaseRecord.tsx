@@ -6,6 +6,7 @@ import { getCaseFile, getCasePaper } from '#contract/casepapers'
 import { eraseCase, getCase, revealCase, numberInParts } from '#contract/cases'
 import { type Answers, kindOf, peopleIn } from '#procedures'
 import { Attachments } from '../../shared/cases/Attachments.tsx'
+import { isAboutMember, nameIn } from '../../shared/cases/membership.ts'
 import {
   answersInWords,
   type CaseShown,
@@ -109,7 +110,8 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
   return (
     <div className="stack">
       <p>
-        <b>{say(whole.words)}</b> · {say(whole.stateWords)}
+        <b>{[isAboutMember(whole.procedure) && nameIn(opening?.answers), say(whole.words)].filter(Boolean).join(' · ')}</b> ·{' '}
+        {say(whole.stateWords)}
       </p>
       {whole.waitsFor.map(({ name, stands, due, time, late, yours }) => (
         <p key={`${name.zh} ${stands?.zh}`} className={yours ? undefined : 'quiet'}>
@@ -130,7 +132,9 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
       ))}
       {spoken.map(({ entry, rows }) => (
         <div key={entry.id} className="last-word">
-          <b>{say(entry.by)}</b>
+          <p>
+            <b>{say(entry.by)}</b> <span className="quiet">{say(entry.words)}</span>
+          </p>
           <Rows rows={rows} />
         </div>
       ))}

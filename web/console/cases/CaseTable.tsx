@@ -3,7 +3,8 @@ import { Button } from 'antd'
 import { listCases } from '#contract/cases'
 import { getProcedure } from '#contract/procedures'
 import type { ReturnsOf } from '#contract/operation'
-import { answersInWords, formOf, type Guide } from '../../shared/cases/said.ts'
+import { isEmpty } from '#procedures'
+import { answerInWords, formOf, type Guide } from '../../shared/cases/said.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useOperation, usePages } from '../../shared/query.ts'
 import { Answer } from '../frame/Answer.tsx'
@@ -64,14 +65,15 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
   )
 }
 
-const listedIn = (guide: Guide | undefined) =>
+/** A row holds these answers alone, so nothing here can tell when a question is asked: what is there is shown. */
+export const listedIn = (guide: Guide | undefined) =>
   Object.entries(guide === undefined ? {} : formOf(guide, guide.opens)).filter(([, { listed }]) => listed === true)
 
 /** What a case is, among cases of every kind: the procedure, and the answers that lists show. */
 export function CaseInWords({ row: { procedure, words, said } }: { row: Row }) {
   const say = useSay()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
-  const answers = listedIn(guide).flatMap(([key, field]) => answersInWords({ [key]: field }, said, say).map(([, answer]) => answer))
+  const answers = listedIn(guide).flatMap(([key, field]) => (isEmpty(said[key]) ? [] : [answerInWords(field, said[key], say)]))
   return [say(words), ...answers].join(' · ')
 }
 
@@ -83,7 +85,7 @@ export function useCaseColumns(guide: Guide | undefined): Column<Row>[] {
       return {
         key,
         title: say(field.short ?? field.words),
-        cell: ({ said }) => answersInWords({ [key]: field }, said, say)[0]?.[1] ?? '—',
+        cell: ({ said }) => (isEmpty(said[key]) ? '—' : answerInWords(field, said[key], say)),
       }
     }),
     {

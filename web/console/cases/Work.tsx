@@ -4,13 +4,14 @@ import { useLocation, useSearch } from 'wouter'
 import { listCases } from '#contract/cases'
 import { getProcedure, listProcedures } from '#contract/procedures'
 import type { ReturnsOf } from '#contract/operation'
+import { beginWords } from '../../shared/cases/membership.ts'
 import type { Guide } from '../../shared/cases/said.ts'
 import { useBegins } from '../../shared/cases/useBegins.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useOperation, usePages } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Answer } from '../frame/Answer.tsx'
-import { isWorkOf } from '../frame/areas.ts'
+import { isWorkOf, kindPages } from '../frame/areas.ts'
 import { Links } from '../frame/Links.tsx'
 import { useMay } from '../frame/may.ts'
 import { useFilters } from '../list/filters.tsx'
@@ -18,13 +19,14 @@ import { ListPage } from '../list/ListPage.tsx'
 import type { Column } from '../list/Rows.tsx'
 import { Beginning } from './Beginning.tsx'
 import { CaseRecord } from './CaseRecord.tsx'
-import { useCaseColumns } from './CaseTable.tsx'
+import { listedIn, useCaseColumns } from './CaseTable.tsx'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
 type Kind = ReturnsOf<typeof listProcedures>['items'][number]
 export type WorkArea = Kind['area']
 
-export function Work({ area }: { area: WorkArea }) {
+/** @param only one kind, which has this page to itself */
+export function Work({ area, only }: { area?: WorkArea; only?: string }) {
   const { post } = useSession()
   const asked = useOperation(listProcedures, {})
   const isParty = useMay()('read:organisation')
@@ -34,12 +36,14 @@ export function Work({ area }: { area: WorkArea }) {
   return (
     <Answer asked={asked}>
       {({ items }) => {
-        const kinds = items.filter((kind) => kind.area === area && isWorkOf(isParty, kind))
+        const kinds = items.filter(
+          (kind) => kind.code === only || (kind.area === area && !(kind.code in kindPages) && isWorkOf(isParty, kind)),
+        )
         const first =
           kinds.find(({ code }) => waiting.data?.items.some(({ procedure }) => procedure === code)) ??
           kinds.find(({ agencies }) => agencies && !isParty) ??
           kinds[0]
-        return post === null ? null : <Kinds key={area} organisationId={organisationId} kinds={kinds} opensOn={first?.code ?? ''} />
+        return post === null ? null : <Kinds key={area ?? only} organisationId={organisationId} kinds={kinds} opensOn={first?.code ?? ''} />
       }}
     </Answer>
   )
@@ -98,7 +102,7 @@ function Kinds({ organisationId, kinds, opensOn }: KindsProps) {
       empty={t('console.cases.noneYet')}
       columns={columns}
       idOf={({ id }) => id}
-      adds={begins && { words: t('console.cases.add') }}
+      adds={begins && { words: t(beginWords(kind.code) ?? 'console.cases.add') }}
       beside={{
         case: (caseId) => ({ title: say(kind.words), body: <CaseRecord organisationId={organisationId} caseId={caseId} /> }),
         new: () => ({
@@ -141,9 +145,13 @@ function Groups({ kinds, open }: { kinds: Kind[]; open: Kind }) {
 function useColumns(guide: Guide | undefined, named: boolean): Column<Row>[] {
   const t = useT()
   const said = useCaseColumns(guide)
-  return named ? [{ key: 'name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> }, ...said] : said
+  return named && !listedIn(guide).some(([, { type }]) => type === 'member')
+    ? [{ key: 'name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> }, ...said]
+    : said
 }
 
+export const Moving = () => <Work only="transfer" />
+export const Elections = () => <Work only="election" />
 export const Standing = () => <Work area="membership" />
 export const Making = () => <Work area="education" />
 export const Governing = () => <Work area="governance" />

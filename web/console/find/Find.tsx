@@ -14,7 +14,7 @@ import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { pathTo, pathToGathering, workPath } from '../frame/address.ts'
-import { areaOf, isWorkOf, pathOf, workPages } from '../frame/areas.ts'
+import { areaOf, isWorkOf, kindPages, pathOf, workPages } from '../frame/areas.ts'
 import { useMay, usePages } from '../frame/may.ts'
 
 interface Goal {
@@ -104,8 +104,10 @@ export function Find({ organisationId, onClose }: FindProps) {
     .filter((one) => `${say(one.words)} ${one.spelt} ${one.group ? say(one.group) : ''}`.toLowerCase().includes(words.toLowerCase()))
     .flatMap((kind) => {
       const { code: key, area, agencies, begins } = kind
+      // It was found among the pages.
+      if (key in kindPages) return []
       const name = say(kind.words)
-      const inArea = { key, name, note: t(`console.area.${area}`), path: `${workPath(area)}?kind=${key}` }
+      const inArea = { key, name, note: t(`console.area.${areaOf(workPages[area]) ?? 'services'}`), path: workPath(area, key) }
       if (!handles) return area !== 'services' && isWorkOf(true, kind) && pagesOf().includes(workPages[area]) ? [inArea] : []
       // What an agency writes down itself stands in its work area; what people ask for is applied for at the counter.
       if (agencies && begins !== null) return [inArea]

@@ -11,6 +11,8 @@ const shown: Partial<Record<Page, ComponentType>> = {
   today: TodayPage,
   cases: lazy(async () => ({ default: (await import('../cases/CasesPage.tsx')).CasesPage })),
   counter: lazy(async () => ({ default: (await import('../counter/CounterPage.tsx')).CounterPage })),
+  moving: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Moving })),
+  elections: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Elections })),
   standing: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Standing })),
   making: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Making })),
   governing: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Governing })),

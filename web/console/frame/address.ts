@@ -1,7 +1,7 @@
 /** Where one is: the selected organisation and the filters stand in the address, so that a link, a reload and “back” show the same. */
 import { useEffect } from 'react'
 import { useLocation, useSearch } from 'wouter'
-import { type Page, pathOf as pathOfPage, workPages } from './areas.ts'
+import { kindPages, type Page, pathOf as pathOfPage, workPages } from './areas.ts'
 
 /** The address of a page of an organisation. */
 export const pathTo = (organisationId: string, page: Page = 'organisation') => pathOfPage(page, organisationId)
@@ -45,7 +45,9 @@ export function useKeptFilters(path: string): void {
 /** The address of a list as it was left. */
 export const backTo = (path: string): string => (left.get(path) ? `${path}?${left.get(path)}` : path)
 
-export const workPath = (area: string) => pathOfPage(workPages[area as keyof typeof workPages] ?? 'cases', '')
+/** The list of one kind of case. */
+export const workPath = (area: string, code: string) =>
+  `${pathOfPage(kindPages[code] ?? workPages[area as keyof typeof workPages] ?? 'cases', '')}?kind=${code}`
 
 /** Addresses of the platform, as notices carry them, that have a page of their own here. `own`: the organisation of the post. */
 const places: [RegExp, (own: string, ...parts: string[]) => string][] = [
@@ -62,16 +64,13 @@ const places: [RegExp, (own: string, ...parts: string[]) => string][] = [
   [/^\/meetings$/, (own) => pathTo(own, 'gatherings')],
   [/^\/meetings\/plan(.*)$/, (own, search) => `${pathTo(own, 'gatherings')}/${own}/new${search}`],
   [/^\/meetings\/([\w-]+)\/([\w-]+)/, (_own, at = '', id = '') => pathToGathering(at, { organisationId: at, id })],
-  [/^\/organisation\/cases\?kind=([\w-]+)&area=(\w+)/, (_own, code = '', area = '') => `${workPath(area)}?kind=${code}&view=waiting`],
+  [/^\/organisation\/cases\?kind=([\w-]+)&area=(\w+)/, (_own, code = '', area = '') => `${workPath(area, code)}&view=waiting`],
   [/^\/organisation\/cases/, () => '/cases'],
   [
     /^\/services\/([\w-]+)\/apply\?of=[\w-]+&about=([\w-]+)&area=(\w+)/,
-    (_own, code = '', about = '', area = '') => `${workPath(area)}?kind=${code}&new=yes&about=${about}`,
+    (_own, code = '', about = '', area = '') => `${workPath(area, code)}&new=yes&about=${about}`,
   ],
-  [
-    /^\/cases\/([\w-]+)\?of=[\w-]+&kind=([\w-]+)&area=(\w+)/,
-    (_own, id = '', code = '', area = '') => `${workPath(area)}?kind=${code}&case=${id}`,
-  ],
+  [/^\/cases\/([\w-]+)\?of=[\w-]+&kind=([\w-]+)&area=(\w+)/, (_own, id = '', code = '', area = '') => `${workPath(area, code)}&case=${id}`],
   [/^\/cases\/([\w-]+)\?of=/, (_own, id) => `/cases?case=${id}`],
   [/^\/reviews\/(?:rectifications|branch)[^?]*(?:\?of=([\w-]+))?$/, (own, at) => pathTo(at ?? own, 'reviews')],
 ]

@@ -26,6 +26,8 @@ interface Place {
   path: string
   /** One of these is enough; everybody has a page without. */
   needs?: readonly Permission[]
+  /** Whoever may this has a wider page in its place. */
+  unless?: Permission
   /** Only at organisations of this kind. */
   kind?: 'STATION'
 }
@@ -41,7 +43,9 @@ const places = {
   rules: { area: 'organisation', path: '/o/:scope/rules', needs: ['set:rule'] },
   admissions: { area: 'affairs', path: '/o/:scope/admissions', needs: ['read:member'] },
   transfers: { area: 'affairs', path: '/o/:scope/transfers', needs: ['change:organisation'] },
+  moving: { area: 'affairs', path: '/moving', needs: ['write:member'], unless: 'change:organisation' },
   dues: { area: 'affairs', path: '/o/:scope/dues', needs: ['read:member'] },
+  elections: { area: 'affairs', path: '/elections', needs: ['read:member'] },
   standing: { area: 'affairs', path: '/standing', needs: ['read:member'] },
   statistics: { area: 'affairs', path: '/o/:scope/statistics', needs: ['read:overview'] },
   gatherings: { area: 'activities', path: '/o/:scope/gatherings', needs: ['read:gathering'] },
@@ -94,6 +98,9 @@ export const workPages = {
   data: 'figures',
 } as const satisfies Record<string, Page>
 
+/** Kinds that nobody would look for among the others of their area. */
+export const kindPages: Readonly<Record<string, Page>> = { election: 'elections' }
+
 /** Does a kind of case stand in the work areas of this post? What belongs to a place is for its offices, and what belongs to an organisation for the party's. */
 export const isWorkOf = (isParty: boolean, { of, agencies, local }: { of: string; agencies: boolean; local?: true | undefined }): boolean =>
   isParty ? of !== 'place' : agencies || (of === 'chosen' && !local)
@@ -103,8 +110,9 @@ type May = (permission: Permission) => boolean
 /** The pages this post has, of one area or of all. Whoever reads no organisations has none that stand at one. */
 export const pagesFor = (may: May, organisationKind: string | undefined, area?: Area): Page[] =>
   pages.filter((page) => {
-    const { area: its, path, needs, kind }: Place = places[page]
+    const { area: its, path, needs, unless, kind }: Place = places[page]
     if ((area !== undefined && its !== area) || (kind !== undefined && kind !== organisationKind)) return false
+    if (unless !== undefined && may(unless)) return false
     return (needs?.some(may) ?? true) && (!path.startsWith('/o/') || may('read:organisation'))
   })
 

@@ -107,6 +107,7 @@ function FilterField({ filter, value, onChoose }: FilterFieldProps) {
     )
   const { options, usual, none, spread } = filter
   const choose = (next: string | undefined) => onChoose(next === usual ? undefined : next)
+  if (spread && options.length === 1) return null
   if (spread) {
     const shown = options.map((each) => ({ value: each, label: nameIn(filter, each) }))
     return <Segmented aria-label={label} value={value ?? ''} options={shown} onChange={choose} />

@@ -1,4 +1,4 @@
-/** What has happened to a member, each with its paper; and where the next change is written down. */
+/** What has happened to a member, each with its paper; and where the next change or a transfer is written down. */
 import { Button } from 'antd'
 import { useState } from 'react'
 import { memberChanges } from '#contract/members'
@@ -11,7 +11,7 @@ import type { Member } from './member.ts'
 export function History({ member: { id, name, organisationId, stage, changes } }: { member: Member }) {
   const t = useT()
   const may = useMay()
-  const [writing, setWriting] = useState(false)
+  const [writing, setWriting] = useState<'standing' | 'transfer'>()
   const [caseId, setCaseId] = useState<string>()
   return (
     <>
@@ -31,16 +31,24 @@ export function History({ member: { id, name, organisationId, stage, changes } }
       )}
       {caseId !== undefined ? (
         <CaseRecord organisationId={organisationId} caseId={caseId} />
-      ) : writing ? (
+      ) : writing !== undefined ? (
         <Beginning
           organisationId={organisationId}
-          procedure="standing"
+          procedure={writing}
           texts={[['member', `${id} ${name}`]]}
           onOpened={setCaseId}
-          onClose={() => setWriting(false)}
+          onClose={() => setWriting(undefined)}
         />
       ) : (
-        may('take:case') && stage !== 'FORMER' && <Button onClick={() => setWriting(true)}>{t('console.member.change')}</Button>
+        may('take:case') &&
+        stage !== 'FORMER' && (
+          <div className="buttons">
+            <Button onClick={() => setWriting('standing')}>{t('console.member.change')}</Button>
+            {(stage === 'FULL' || stage === 'PROBATIONARY') && (
+              <Button onClick={() => setWriting('transfer')}>{t('console.member.leaves')}</Button>
+            )}
+          </div>
+        )
       )}
     </>
   )

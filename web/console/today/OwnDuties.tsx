@@ -31,7 +31,7 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
       return { href: pathTo(organisationId, 'reviews'), act: t('shared.dutyWay.toReview'), note: t('shared.dutyWay.review') }
     const way = wayOf(duty, gatherings ?? [], today)
     const note = say(duty.why)
-    if (isElection(duty)) return { href: `${workPath('membership')}?kind=election&new=yes`, act: t('shared.dutyWay.toElect'), note }
+    if (isElection(duty)) return { href: `${workPath('membership', 'election')}&new=yes`, act: t('shared.dutyWay.toElect'), note }
     const look = t('console.today.look')
     if (way === undefined) return { href: pathTo(organisationId, 'duties'), act: look, note }
     if (way.how !== 'PLAN') {

@@ -106,13 +106,14 @@ function One({ admissionId }: { admissionId: string }) {
 
 function Mine() {
   const t = useT()
+  const isMember = useSession().me.member !== null
   const asked = useOperation(getMyAdmission, {})
   return (
     <Page title={t('mobile.admission.mine')} back="/me">
       <Asked asked={asked}>
         {(mine) =>
           mine === null ? (
-            <Empty text={t('admission.mine.none')} />
+            <Empty text={t(isMember ? 'admission.mine.before' : 'admission.mine.none')} />
           ) : (
             <div className="admission">
               <p className="quiet">

@@ -1,6 +1,6 @@
 /** 本支部党员: who belongs to the branch, and their number for whoever looks after it. */
 import { useState } from 'react'
-import { listMembers } from '#contract/members'
+import { listMembers, stages } from '#contract/members'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -28,11 +28,14 @@ export function Members() {
         {({ items }) => (
           <ul className="rows card">
             {items
-              .filter(({ name }) => name.includes(q.trim()))
-              .map(({ id, name }) => (
+              .filter(({ name, stage }) => stage !== 'FORMER' && name.includes(q.trim()))
+              .map(({ id, name, stage }) => (
                 <li key={id}>
                   <div>
-                    <span>{name}</span>
+                    <span>
+                      {name}
+                      {stage !== 'FULL' && <small>{t(stages.words[stage])}</small>}
+                    </span>
                     {may(post, 'reveal:member') && (
                       <PhoneNumber organisationId={organisationId} memberId={id} title={t('mobile.members.purpose')} />
                     )}

@@ -10,12 +10,15 @@ interface ChoiceProps<V extends string> {
   onChange: (value: V) => void
 }
 
+/** More than a third of a phone's width holds; a character is as wide as two letters. */
+const isLong = ({ name }: { name: string }) => name.replaceAll(/\p{Script=Han}/gu, '..').length > 10
+
 export function Choice<V extends string>({ label, quiet = false, value, options, onChange }: ChoiceProps<V>) {
   const name = useId()
   return (
     <fieldset className="choice">
       <legend className={quiet ? 'unseen' : undefined}>{label}</legend>
-      <div className="choice-row" data-many={options.length > 4 ? '' : undefined}>
+      <div className="choice-row" data-many={options.length <= 4 ? undefined : options.some(isLong) ? 'long' : ''}>
         {options.map((option) => (
           <label key={option.value}>
             <input type="radio" name={name} value={option.value} checked={option.value === value} onChange={() => onChange(option.value)} />

@@ -3,6 +3,7 @@ import { listMyCases, numberInParts } from '#contract/cases'
 import { lazy, type ReactNode, Suspense } from 'react'
 import { Link, useSearch } from 'wouter'
 import { Attachments } from '../../shared/cases/Attachments.tsx'
+import { isAboutMember } from '../../shared/cases/membership.ts'
 import { agreedInWords, answersInWords, type CaseShown, complainedOf, formOf, type Guide, whenTaken } from '../../shared/cases/said.ts'
 import type { Problem } from '../../shared/client.ts'
 import { showDay, showUntil } from '../../shared/dates.ts'
@@ -66,8 +67,9 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
   const about = secret === undefined ? complainedOf(whole) : undefined
   const own = useOperation(listMyCases, {}, { enabled: isOwn && about !== undefined }).data?.items
   const readsAbout = isOwn ? own?.some(({ id }) => id === about?.entryId) === true : end === null
-  // Where minutes count, what it is about is read at a glance.
-  const facts = guide !== undefined && (agreed || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, say) : []
+  // Where minutes count, or a member's lot is decided, what it is about is read at a glance.
+  const ofMember = isAboutMember(whole.procedure)
+  const facts = guide !== undefined && (agreed || ofMember || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, say) : []
   return (
     <>
       <section className="card stands" aria-label={t('mobile.services.now')}>
@@ -77,6 +79,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
             {line} {late !== '' && <span className="flag late">{late}</span>}
           </p>
         ))}
+        {isOwn && whole.procedure === 'transfer' && whole.state === 'ACCEPTED' && <p className="lead">{t('mobile.members.report')}</p>}
         {facts.length > 0 && <Facts rows={facts} />}
         {steps
           .filter(({ quiet }) => !quiet)
@@ -135,7 +138,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
                 </button>
               )}
               {guide !== undefined && answersInWords(formOf(guide, form), answers, say).length > 0 && (
-                <details open={!isApplied || mine}>
+                <details open={whole.procedure !== 'election' && (mine || !(isApplied || ofMember))}>
                   <summary>{t('mobile.services.said')}</summary>
                   <Facts rows={answersInWords(formOf(guide, form), answers, say)} />
                   {file !== undefined && <Attachments answers={answers} fetch={file} />}

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { Link, useSearch } from 'wouter'
 import { listCases } from '#contract/cases'
 import { getProcedure } from '#contract/procedures'
+import { beginWords } from '../../shared/cases/membership.ts'
 import { useBegins } from '../../shared/cases/useBegins.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useOperation, usePages } from '../../shared/query.ts'
@@ -49,7 +50,7 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
       foot={
         guide !== undefined && begins(guide) ? (
           <Link href={`/services/${guide.code}/apply?of=${organisationId}`} className="button wide">
-            {t('mobile.services.add')}
+            {t(beginWords(guide.code) ?? 'mobile.services.add')}
           </Link>
         ) : undefined
       }

@@ -118,7 +118,7 @@ export function Questions({
       }
     >
       <p className="quiet" ref={top} tabIndex={-1}>
-        {!isShort && t('mobile.services.at', { at: pages.slice(0, at).filter((one) => one !== answered).length + 1 })}
+        {pages.length > 1 && t('mobile.services.at', { at: pages.slice(0, at).filter((one) => one !== answered).length + 1 })}
       </p>
       {(at === 0 || page === begin) && children}
       <Wrong problem={problem} />

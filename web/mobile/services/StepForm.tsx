@@ -27,7 +27,7 @@ interface StepFormProps {
 export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, kept, onKeep }: StepFormProps) {
   const t = useT()
   const say = useSay()
-  const { form = null, again = false } = whole.steps.find((one) => one.step === step) ?? {}
+  const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
   const [answers, setAnswers] = useState<Answers>(() => kept ?? (again ? saidBefore(guide, whole.entries, form) : {}))
   const [entryId] = useState(newId)
   // Where it begins is settled once: it stays there while one types.
@@ -57,6 +57,7 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
         }
       }}
     >
+      {form === null && words !== undefined && <p className="lead">{t('mobile.services.aboutTo', { step: say(words) })}</p>}
       <LastWord whole={whole} guide={guide} />
       {/* Whoever judges or answers reads what it is about. */}
       {opening !== undefined && opening.form !== form && (

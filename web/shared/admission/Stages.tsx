@@ -14,12 +14,16 @@ export function NextStep({ next }: { next: NonNullable<Admission['next']> }) {
       <p>{t('admission.byWhom', { by })}</p>
       {earliest !== null && (
         <p>
-          <b>{t('admission.from', { day: dayShown(earliest.day) })}</b> <span className="quiet">{t(earliest.sentence)}</span>
+          <b>{t('admission.from', { day: dayShown(earliest.day) })}</b>
+          <br />
+          <span className="quiet">{t(earliest.sentence)}</span>
         </p>
       )}
       {latest !== null && (
         <p>
-          <b>{t('admission.until', { day: dayShown(latest.day) })}</b> <span className="quiet">{t(latest.sentence)}</span>
+          <b>{t('admission.until', { day: dayShown(latest.day) })}</b>
+          <br />
+          <span className="quiet">{t(latest.sentence)}</span>
         </p>
       )}
       {ahead !== null && <p>{t(ahead)}</p>}

@@ -127,7 +127,9 @@ function People({ book, onOpen }: InBook & { onOpen?: (memberId: string) => void
                 {nameOf(payer)}
                 {late !== null && <small className="late">{t('dues.longOpen')}</small>}
               </span>
-              <span className={openFrom !== null && openFrom <= thisMonth() ? 'wait' : undefined}>{paidWords(paidUntil)}</span>
+              <span className={openFrom !== null && openFrom <= thisMonth() ? 'wait' : undefined}>
+                {paidUntil === null && openFrom === null ? t('dues.nothingOpen') : paidWords(paidUntil)}
+              </span>
             </>
           )
           return (
