@@ -1,5 +1,6 @@
 /** How a rule is cited: the document, and the article only where it has been verified. */
 import { everywhere, type Rule, rule, type Ruled, ruled, type Sentence, type When } from './rule.ts'
+import { titles } from './titles.ts'
 
 const digits = ['零', '一', '二', '三', '四', '五', '六', '七', '八', '九']
 
@@ -36,6 +37,9 @@ function title(source: string): string {
   return /(法|章程|条例)$/.test(source) ? `《${source}》` : source
 }
 
+/** What a county has laid down keeps its Chinese title. */
+const inEnglish = (source: string): string => titles[title(source).replaceAll(/^《|》$/g, '')] ?? title(source)
+
 /** 《中国共产党支部工作条例（试行）》第十一条, in both languages. @param when the day and place it is judged for; without, the general document */
 export const cite = (id: string, when: When = everywhere): Sentence => citationIn(rule(id, when))
 
@@ -49,7 +53,7 @@ export function citationIn(read: Rule): Sentence {
   const also = others.map((other) => `、${title(other)}`).join('')
   const citation = {
     zh: `${title(first)}${zh}${also}`,
-    en: source === 'product' ? 'rule of this platform' : `${title(first)}${en}${also}`,
+    en: source === 'product' ? 'rule of this platform' : [`${inEnglish(first)}${en}`, ...others.map(inEnglish)].join('; '),
   }
   cited.set(read, citation)
   return citation

@@ -60,7 +60,7 @@ describe('the sentence', () => {
     const { sentence, ruleId, ruleVersion } = meetingQuorum({ eligible: 11, present: 5 }, when)
     expect(sentence).toEqual({
       zh: '应到会有表决权的党员11人，实到5人，须有6人（半数以上：5×2＜11），还差1人：会议无效，不能表决。《中国共产党支部工作条例（试行）》第十一条',
-      en: '5 of 11 members with a vote are present, 6 are needed (at least half: 5×2＜11), 1 missing: the meeting is not valid and cannot vote. 《中国共产党支部工作条例（试行）》 Art. 11',
+      en: '5 of 11 members with a vote are present, 6 are needed (at least half: 5×2＜11), 1 missing: the meeting is not valid and cannot vote. Regulations on the Work of Party Branches Art. 11',
     })
     expect([ruleId, ruleVersion]).toEqual(['MEET-GENERAL-Q', expect.stringMatching(/^1-[0-9a-f]{8}$/)])
   })

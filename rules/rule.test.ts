@@ -245,10 +245,14 @@ describe('what an area lays down', () => {
 })
 
 describe('a citation', () => {
+  test('has no Chinese in English', () => {
+    expect(catalogue.rules.map(({ id }) => cite(id).en).filter((en) => /\p{Script=Han}/u.test(en))).toEqual([])
+  })
+
   test('names article or chapter where they are verified', () => {
     expect(cite('MEET-GENERAL')).toEqual({
       zh: '《中国共产党支部工作条例（试行）》第十一条',
-      en: '《中国共产党支部工作条例（试行）》 Art. 11',
+      en: 'Regulations on the Work of Party Branches Art. 11',
     })
     expect(citationOf('ORG-COMMITTEE-MIN')).toBe('《中国共产党支部工作条例（试行）》第六章')
     expect(citationOf('MEM-DISCIPLINE')).toBe('《中国共产党纪律处分条例》第八条、第十条')

@@ -58,13 +58,27 @@ export async function join(ctx: Context, services: Services, branch: Node, id: s
     )
   if (ctx.account.subjectId === memberId)
     throw cannot('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
+  await goOn(ctx, services, branch, id, file, body, ctx.account)
+  ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
+}
+
+/** Opens their case at the stage that the roster gives. @param by who writes it down */
+export async function goOn(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  id: string,
+  file: OnFile,
+  body: Body,
+  by: { id: string | null; name: string | null },
+): Promise<void> {
+  const { memberId } = body
   const today = dayOf(ctx.now)
   const past = pastOf(file, body, branch.county, today)
   const isApplicant = file.stage === 'APPLICANT'
   const answers = { candidate: { memberId, name: file.name }, ...(isApplicant && past) }
-  const opening = { step: 'open', side: 'branch', nodeId: branch.id, accountId: ctx.account.id, byName: ctx.account.name, answers }
+  const opening = { step: 'open', side: 'branch', nodeId: branch.id, accountId: by.id, byName: by.name, answers }
   const joining = { step: 'join', side: 'machine', nodeId: null, accountId: null, byName: null, answers: { ...past, joinedAs: file.stage } }
   const rows = (isApplicant ? [opening] : [opening, joining]).map((row) => ({ ...row, id: randomUUID(), on: today }))
   await openWithPast(ctx, services, { id, organisation: branch, procedure: 'admission', rows })
-  ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
 }

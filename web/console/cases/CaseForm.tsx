@@ -25,6 +25,7 @@ import { useDraft } from '../field/draft.ts'
 import { Field, Refusal } from '../field/Field.tsx'
 import { EntryField } from '../field/EntryField.tsx'
 import { Files } from '../field/Files.tsx'
+import { useSaveKey } from '../field/first.ts'
 import { PersonField } from '../field/PersonField.tsx'
 import { useToday } from '../field/today.ts'
 
@@ -72,6 +73,7 @@ export function CaseForm({
   const own = useRef<HTMLFormElement>(null)
   // Whoever opened it goes on typing.
   useEffect(() => own.current?.querySelector<HTMLElement>('input, textarea')?.focus(), [])
+  useSaveKey(own, () => busy || own.current?.requestSubmit())
   const questions = asked(form, answers)
   const faults = new Map(questions.map(([key, field]) => [key, amissIn(key, field, answers)]))
   function submit(event: FormEvent) {

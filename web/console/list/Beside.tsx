@@ -15,6 +15,11 @@ export function Beside({ list, record, onClose }: BesideProps) {
   const whole = useRef<HTMLDivElement>(null)
   const open = record !== null
 
+  // Whoever comes from 今天 goes on with the keys in the record, and not at the top of the page.
+  useEffect(() => {
+    if (open && document.activeElement === document.body) whole.current?.querySelector<HTMLElement>('.beside-record h2')?.focus()
+  }, [open])
+
   function close() {
     onClose()
     requestAnimationFrame(() => whole.current?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus())
@@ -35,7 +40,7 @@ export function Beside({ list, record, onClose }: BesideProps) {
       {record && (
         <aside className="beside-record" aria-label={record.title} key={record.key}>
           <header>
-            <h2>{record.title}</h2>
+            <h2 tabIndex={-1}>{record.title}</h2>
             <button type="button" className="icon" aria-label={t('console.close')} onClick={close}>
               <CloseOutlined aria-hidden />
             </button>

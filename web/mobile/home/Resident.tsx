@@ -1,4 +1,5 @@
 /** The first page of whoever is in no branch and no office: what they have asked for, and what people ask for most. */
+import { getMyAdmission } from '#contract/admission'
 import { listMyCases } from '#contract/cases'
 import { listProcedures } from '#contract/procedures'
 import { showDay } from '../../shared/dates.ts'
@@ -14,12 +15,15 @@ export function Resident() {
   const say = useSay()
   const language = useLanguage()
   const open = useOperation(listMyCases, {}).data?.items.slice(0, mostShown) ?? []
+  // Whoever wants to join signs in as a resident until they are admitted.
+  const way = useOperation(getMyAdmission, {}).data
   const procedures =
     useOperation(listProcedures, {})
       .data?.items.filter(({ of, own }) => of === 'place' && own !== null)
       .slice(0, mostShown) ?? []
   return (
     <>
+      {way && <Rows rows={[{ href: '/me/admission', name: t('mobile.admission.mine'), note: say(way.stateWords) }]} />}
       <Rows
         label={t('mobile.services.mine')}
         rows={open.map(({ id, words, name, stateWords, said }) => {
