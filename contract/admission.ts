@@ -95,7 +95,7 @@ export const Admission = AdmissionRow.extend({
   /** Why the committee sent it back, while the branch has not gone on. */
   returned: z.string().nullable(),
   /** What the last meeting resolved, while the committee has to decide on it. */
-  resolved: z.string().nullable(),
+  resolved: Sentence.nullable(),
   /** Where a meeting can decide something now. */
   meeting: z
     .object({
@@ -186,7 +186,7 @@ export const joinAdmission = operation({
     extendedUntil: Day.optional(),
   }),
   returns: Admission,
-  fails: ['NOT_FOUND', 'ID_TAKEN', 'KIND_NOT_APPLICABLE', 'DATES_DISAGREE', 'WRONG_STATE', 'SAME_PERSON'],
+  fails: ['NOT_FOUND', 'ID_TAKEN', 'KIND_NOT_APPLICABLE', 'DATES_DISAGREE', 'WRONG_STATE', 'SAME_PERSON', 'AGREEMENT_NEEDED', 'PROOF_NEEDED'],
 })
 
 export const putOnAgenda = operation({

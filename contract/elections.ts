@@ -75,7 +75,7 @@ export const ElectionOutlook = z.object({
 
 export const Election = z.object({
   organisation: z.string(),
-  /** What the rules say of the request; once the result is reported, which numbers get the posts. */
+  /** What the rules say of the request; once the result is reported, who is to be asked for their number. */
   advice: z.array(Sentence),
   /** Of everybody who is mentioned; two of one name are told apart. */
   names: z.record(Id, z.string()),

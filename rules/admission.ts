@@ -1,5 +1,5 @@
 /** 发展党员: the days that deadlines.ts does not have, and what a resolution about somebody says. Source: 发展党员工作细则 (2014). */
-import { said } from './cite.ts'
+import { inChinese, said } from './cite.ts'
 import { addDays, addMonths, addYears } from './dates.ts'
 import { dated, type Deadline, deadline, probationEnds } from './deadlines.ts'
 import { count, rule, type Ruled, type When } from './rule.ts'
@@ -139,7 +139,8 @@ export function namedIn(title: string, names: readonly string[]): string[] {
 
 /** The months that the title of an extension names. */
 export function monthsIn(title: string): number | undefined {
-  const digits = /(\d+)个月/.exec(title)?.[1]
-  if (digits !== undefined) return Number(digits)
-  return /半年|六个月/.test(title) ? 6 : /[一1]年/.test(title) ? 12 : undefined
+  const [words, n = '', unit, half] = [...title.matchAll(/半年|((?<!\d)\d{1,2}|[一二三四五六七八九十]+)(个月|年)(半)?/g)].at(-1) ?? []
+  if (words === '半年') return 6
+  const number = Array.from({ length: 100 }, (_, each) => each).find((each) => n === `${each}` || n === inChinese(each))
+  return number === undefined || unit === '个月' ? number : number * 12 + (half === undefined ? 0 : 6)
 }

@@ -13,7 +13,7 @@ const meeting = { by: ['branch', 'machine'] } as const
 const committee = {
   by: 'committee',
   prepares: true,
-  notWhoDid: ['open', 'talk', 'choose', 'propose', 'vet', 'train', 'review', 'fill', 'spoil', 'admit', 'request', 'decide'],
+  notWhoDid: ['open', 'talk', 'choose', 'propose', 'vet', 'train', 'review', 'fill', 'spoil', 'admit', 'request', 'decide', 'amend'],
 } as const
 const beside = { to: 'same', anytime: true } as const
 const follows = { by: 'machine', anytime: true } as const
@@ -202,6 +202,8 @@ export const admission = procedure({
     refuse: { words: say('不批准', 'Refuse'), from: 'INTERVIEWED', ...committee, to: 'REFUSED', form: 'returned', anytime: true },
 
     correct: { words: say('更正谈话记录', 'Correct the talk'), from: 'TALKED', ...branch, ...beside, form: 'talk', again: true },
+    amend: { words: say('更正日期', 'Correct a day'), from: running, ...branch, ...beside, form: 'correction' },
+    rectify: { words: say('党委更正日期', 'Correct a day, as the committee'), from: running, ...committee, ...beside, form: 'correction' },
     changeMentors: {
       words: say('更换培养联系人', 'Change the mentors'),
       from: ['ACTIVIST', 'PROPOSED'],

@@ -20,6 +20,7 @@ const meeting = {
   gathering: known('text', '会议', 'Meeting'),
   resolved: known('text', '决议', 'Resolution'),
   counted: known('text', '表决情况', 'Votes'),
+  countedEn: known('text', '表决情况（英文）', 'Votes, in English'),
 }
 
 /** The papers of a file, in the order of the archive. */
@@ -53,6 +54,7 @@ export const admissionForms = {
     education: { words: say('学历', 'Education'), type: 'one of', options: educations.words },
     work: optional(text('工作单位和职务，或者职业', 'Work')),
     candidate: known('member', '申请人', 'Applicant'),
+    formerUntil: known('day', '曾有党籍，至', 'Once a member, until'),
     dueOn,
   },
   joined: {
@@ -128,7 +130,7 @@ export const admissionForms = {
   settlement: { settledOn, opinion },
   extension: {
     settledOn,
-    months: { words: say('延长几个月？', 'By how many months?'), type: 'number', between: [1, 99] },
+    months: known('number', '支部大会决议延长的月数', 'Months, as the meeting resolved'),
     opinion,
     extendedUntil: known('day', '预备期延长到', 'Probation extended until'),
   },
@@ -139,6 +141,36 @@ export const admissionForms = {
       type: 'one of',
       options: { COMMITTEE: say('党员档案，党委保存', 'With the committee'), PERSONNEL: say('本人人事档案', 'In the personnel file') },
     },
+  },
+  // The day of a meeting is that of its record, and the end of a probation has gone into the record of the member.
+  correction: {
+    which: {
+      words: say('哪个日子登记错了？', 'Which day is wrong?'),
+      type: 'one of',
+      options: {
+        appliedOn: say('收到入党申请书', 'Application'),
+        talkedOn: say('同申请人谈话', 'Talk'),
+        activistOn: say('确定为积极分子', 'Made an activist'),
+        filedOn: say('积极分子备案', 'Activist filed'),
+        examinedOn: say('积极分子最近一次考察', 'Last examination of the activist'),
+        proposedOn: say('确定为发展对象', 'Proposed as a target'),
+        targetOn: say('发展对象备案', 'Target filed'),
+        vettedOn: say('政治审查', 'Political vetting'),
+        trainedOn: say('培训结业', 'End of the course'),
+        previewedOn: say('党委预审', 'Preliminary review'),
+        filledOn: say('填好志愿书', 'Book filled in'),
+        postedOn: say('贴出公示', 'Public notice'),
+        interviewedOn: say('党委派人谈话', 'Interview'),
+        approvedOn: say('批准为预备党员', 'Admission approved'),
+        reportedOn: say('报上一级备案', 'Filed above'),
+        swornOn: say('入党宣誓', 'Oath'),
+        observedOn: say('预备期最近一次考察', 'Last examination on probation'),
+        requestedOn: say('收到转正申请书', 'Request to become a full member'),
+      },
+    },
+    day: day('应该是哪天？', 'Which day is right?'),
+    reason: text('为什么更正？', 'Why is it corrected?'),
+    was: known('day', '原来登记的', 'It was written down as'),
   },
   held: { held: { words: say('哪些材料有纸质原件？', 'Which papers are there on paper?'), type: 'some of', options: papers } },
   leaving: {

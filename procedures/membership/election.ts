@@ -41,6 +41,9 @@ const running = ['ASKED', 'NOMINATED', 'REPORTED', ...atBranch] as const
 const notWhoDid = ['open', 'nominate', 'renominate', 'meet', 'meetAgain', 'count', 'strike', 'reduce', 'decline', 'report'] as const
 const isElection = 'answers.what == "TERM" || answers.what == "BY_ELECTION"'
 const why = { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } as const
+const documentNo = { words: say('批复的文号？', 'The number of the reply?'), short: say('文号', 'Number'), type: 'text', optional: true } as const
+/** It is on record, and asked all the same: a post goes only to a number that two people have given. */
+const heard = { type: 'text', telephone: true, optional: true } as const
 
 export const election = procedure({
   code: 'election',
@@ -99,8 +102,11 @@ export const election = procedure({
       reason: { ...why, optional: true },
       ...atFirst,
     },
-    paper: {
-      documentNo: { words: say('批复的文号？', 'The number of the reply?'), short: say('文号', 'Number'), type: 'text', optional: true },
+    paper: { documentNo },
+    reply: {
+      documentNo,
+      secretaryPhone: { words: say('书记本人说的手机号', 'The telephone that the secretary told you'), ...heard },
+      recorderPhone: { words: say('组织委员本人说的手机号', 'The telephone that the member for organisation told you'), ...heard },
     },
     reason: { why },
     slate: { slate: own, noted: course.noted, named: course.named },
@@ -169,7 +175,7 @@ export const election = procedure({
     meet: { words: say('清点人数', 'Count heads'), from: ['MEETING', 'SESSION'], by: 'branch', form: 'sitting', to: 'VOTING' },
     count: { words: say('填计票单', 'Fill in the counting sheet'), from: 'VOTING', by: 'branch', form: 'tally', to: onwards, most: 60 },
     report: { words: say('报告选举结果', 'Report the result'), from: 'ELECTED', by: 'branch', form: 'duties', to: 'REPORTED' },
-    reply: { words: say('批复同意', 'Approve the result'), from: 'REPORTED', by: 'superior', form: 'paper', notWhoDid, to: 'SEATED' },
+    reply: { words: say('批复同意', 'Approve the result'), from: 'REPORTED', by: 'superior', form: 'reply', notWhoDid, to: 'SEATED' },
     query: {
       words: say('退回核对', 'Send it back to be checked'),
       from: 'REPORTED',

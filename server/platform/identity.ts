@@ -213,6 +213,12 @@ export class Identity {
       where id = ${accountId}`)
   }
 
+  /** Every device is signed out and the password is forgotten: only its number opens the account. */
+  async shutOut(ctx: Context, accountId: string): Promise<void> {
+    await ctx.query(sql`update platform.account set password_hash = null where id = ${accountId}`)
+    await ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${accountId} and revoked_at is null`)
+  }
+
   /** A new account for this number; undefined when the number opens one already, whoever's it is. */
   async openAccount(ctx: Context, input: { name: string; phone: string; subjectId: string | null }): Promise<string | undefined> {
     const made = await ctx.find(sql<{ id: string }>`

@@ -10,6 +10,7 @@ import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { confirmGathering, putRecord } from '#contract/record'
 import { catchUp, type Context, type House, type Node, type Services, transact } from '#platform'
 import { addMonths, checkCharacter, dayOf } from '#rules'
+import { agreed } from './agreed.ts'
 import { doAdded } from './passTime.ts'
 import { Person } from './person.ts'
 
@@ -64,9 +65,11 @@ export const signInAsApplicant = ({ app, jobsPool, services: { identity } }: Hou
     })
   })
 
-/** Somebody of the roster goes on at their stage. */
-export const joinAt = ({ secretary, branch }: Admitting, body: BodyIn<typeof contract.joinAdmission>): Promise<Admission> =>
-  secretary.call(contract.joinAdmission, { params: { organisationId: branch.id, admissionId: randomUUID() }, body })
+/** Somebody of the roster goes on at their stage, as the committee confirms. */
+export function joinAt({ secretary, branch, admin }: Admitting, body: BodyIn<typeof contract.joinAdmission>): Promise<Admission> {
+  const params = { organisationId: branch.id, admissionId: randomUUID() }
+  return agreed(admin, () => secretary.call(contract.joinAdmission, { params, body }))
+}
 
 /** What follows by itself from meetings, moves and deaths has followed. */
 export async function settleAdmissions(house: House): Promise<void> {

@@ -62,7 +62,7 @@ export interface OpenTestHouse {
   /** Runs work as the system in one transaction, outside row-level security. */
   inside<T>(work: (ctx: Context) => Promise<T>): Promise<T>
   /** A person with a real account, post and session, acting in that post. */
-  signIn(role: SignIn['role'], at: string | Node, more?: Pick<SignIn, 'name' | 'memberId'>): Promise<Person>
+  signIn(role: SignIn['role'], at: string | Node, more?: Pick<SignIn, 'name' | 'memberId' | 'phone'>): Promise<Person>
   /** Registers so many full members in a branch, through the contract. @returns their ids */
   addMembers(branch: string | Node, count: number): Promise<string[]>
   /** Somebody who has not signed in. */

@@ -126,6 +126,8 @@ export class Person {
 }
 
 export interface SignIn {
+  /** With which they sign in. */
+  phone?: string
   role: Role
   node: Node
   /** Default: an invented name; another one for members, since an account without a record is whoever has the same name. */
@@ -140,7 +142,7 @@ let people = 10_000
 /** Makes an account with one post and opens a session on a new device, without the one-time code. */
 export async function signInAs(
   house: House,
-  { role, node, memberId, name = memberId === undefined ? '张三' : '李四' }: SignIn,
+  { role, node, memberId, phone: own, name = memberId === undefined ? '张三' : '李四' }: SignIn,
 ): Promise<Person> {
   const { identity } = house.services
   const deviceId = randomUUID()
@@ -148,7 +150,7 @@ export async function signInAs(
   return transact(house.jobsPool, async (ctx) => {
     people += 1
     // Numbers beginning with 199 are nobody's here; the count keeps people of one test apart.
-    const phone = `199${String(people).padStart(8, '0')}`
+    const phone = own ?? `199${String(people).padStart(8, '0')}`
     const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: memberId ?? null })
     await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from: '2020-01-01', until: null, grantedBy: null })
     const token = await identity.openSession(ctx, accountId, deviceId, '测试设备')

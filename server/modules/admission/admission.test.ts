@@ -236,8 +236,12 @@ describe('meetings', () => {
     await take(at, admissionId, 'request', { requestedOn: '2023-08-20' })
     await expect(meetOn(at, '2023-08-30', [{ admissionId, motion: 'FULL' }])).rejects.toThrow('到2023年8月31日止')
     await expect(meetOn(at, '2023-08-31', [{ admissionId, motion: 'EXTEND', months: 5 }])).rejects.toThrow('不少于6个月')
-    await meetOn(at, '2023-08-31', [{ admissionId, motion: 'EXTEND', months: 6 }])
-    await take(at, admissionId, 'extend', { settledOn: '2023-09-10' })
+    await meetOn(at, '2023-08-31', [{ admissionId, motion: 'EXTEND', months: 6, title: '延长普阿诺的预备期一年半' }])
+    expect(await amissOf(admissionId)).toContain('不少于6个月')
+    await meetOn(at, '2023-09-01', [{ admissionId, motion: 'EXTEND', months: 6 }])
+    expect((await readAdmission(at, admissionId)).resolved?.en).toContain('6 of 6 with a vote were present')
+    // The months are those of the meeting, whatever the committee sends.
+    await take(at, admissionId, 'extend', { settledOn: '2023-09-10', months: 12 })
     await take(at, admissionId, 'request', { requestedOn: '2024-02-20' })
     expect((await readAdmission(at, admissionId)).next?.earliest?.day).toBe('2024-02-29')
     await meetOn(at, '2024-02-29', [{ admissionId, motion: 'FULL', title: '延长普阿诺的预备期半年' }])
@@ -256,6 +260,58 @@ test('nobody applies in two branches, but whoever has left may apply again; a te
   expect(await apply(beside, '罗小梅', today, number)).toMatchObject({ state: 'APPLIED', next: { latest: { day: addMonths(today, 1) } } })
   const temporary = { ...at, branch: place.node('临时党支部'), secretary: await place.signIn('BRANCH_SECRETARY', '临时党支部') }
   expect((await temporary.secretary.refusal(openCase, opening(temporary, '马永福', today))).detail).toContain('不能发展党员')
+})
+
+test('whoever goes on at their stage does so once the committee has confirmed the days', async () => {
+  const body = { memberId: await onRoster(beside, { name: '岩捷径', stage: 'ACTIVIST' }), activistOn: '2020-01-01' }
+  const asked = { params: { organisationId: beside.branch.id, admissionId: randomUUID() }, body }
+  expect(await beside.secretary.refusal(contract.joinAdmission, asked)).toMatchObject({
+    code: 'AGREEMENT_NEEDED',
+    detail: expect.stringContaining('2020年1月1日'),
+  })
+  const { id } = await joinAt(beside, body)
+  await take(beside, id, 'rectify', { which: 'activistOn', day: '2025-01-01', reason: '对照备案表' })
+  expect(await printed(beside, id)).toContain('最早2026年1月1日')
+})
+
+test('whoever was disqualified applies again, elsewhere too and not before that day; whoever has died does not', async () => {
+  const ended = async (name: string, kind: 'DISQUALIFIED' | 'DIED', phone: string) => {
+    const identityNumber = numberOfApplicant()
+    const memberId = await onRoster(at, { name, identityNumber, stage: 'PROBATIONARY', joinedOn: '2023-01-10' })
+    const own = await place.signIn('MEMBER', at.branch, { name, memberId, phone })
+    await place.inside((ctx) => changeStanding(ctx, place.house.services, at.branch.county, memberId, { kind, on: today, paper: '' }))
+    return { identityNumber, memberId, own }
+  }
+  const phone = '19800000031'
+  const [{ identityNumber, memberId, own }, dead] = [await ended('岩再来', 'DISQUALIFIED', phone), await ended('岩去世', 'DIED', '19800000032')]
+  const refusal = async (...said: Parameters<typeof application>) =>
+    (await beside.secretary.refusal(openCase, opening(beside, ...said))).code
+  expect(await refusal('岩去世', today, dead.identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
+  expect(await refusal('岩冒名', today, identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
+  expect(await refusal('岩再来', addDays(today, -1), identityNumber)).toBe('DATES_DISAGREE')
+  expect((await apply(beside, '岩再来', today, identityNumber, phone)).facts).toMatchObject([{ words: { zh: '曾有党籍，至' }, value: today }])
+  expect(await recordOf(at, memberId), 'the past stays').toMatchObject({ stage: 'FORMER', joinedOn: '2023-01-10' })
+  expect(await own.call(contract.getMyAdmission)).toMatchObject({ organisationName: '乙村党支部' })
+})
+
+test('a day is corrected with its reason, by the committee once it has relied on it, and never so that a later step was too early', async () => {
+  const { id } = await apply(beside, '岩错日', '2022-03-10')
+  const amending = (which: string, day: string) => ({ which, day, reason: '抄错了' })
+  expect(await refused(beside, id, 'amend', amending('appliedOn', '1918-06-14'))).toContain('年满18岁')
+  await take(beside, id, 'amend', amending('appliedOn', '2022-01-10'))
+  expect((await readAdmission(beside, id)).next?.latest?.day).toBe('2022-02-10')
+  await take(beside, id, 'talk', { talkedOn: '2022-01-20', gist: '谈了。' })
+  await take(beside, id, 'choose', { activistOn: '2022-05-01' })
+  await take(beside, id, 'file', { filedOn: '2022-06-01' })
+  await goOn(beside, id, 8)
+  const { person, asked } = await stepAs(beside, id, 'amend', amending('proposedOn', '2023-05-02'))
+  const early = { ...asked, body: { ...asked.body, answers: amending('activistOn', '2022-02-01') } }
+  expect((await person.refusal(takeStep, early)).detail).toContain('请党委更正')
+  expect(await refused(beside, id, 'rectify', amending('activistOn', '2022-05-02'))).toContain('最早2023年5月2日')
+  expect(await refused(beside, id, 'rectify', amending('activistOn', '2022-01-19'))).toContain('不能比它早')
+  await person.call(takeStep, asked)
+  await take(beside, id, 'rectify', amending('activistOn', '2022-05-02'))
+  expect(await printed(beside, id)).toMatch(/周丽萍更正.{0,20}2022年5月1日改为2022年5月2日：抄错了.*经乙村党支部2022年5月2日研究/)
 })
 
 test('the papers go along when somebody moves, and when their branch is merged', async () => {

@@ -4,15 +4,18 @@ import { findNode, findNodes } from '#organisations'
 import { body, type Cell, centred, fileName, fonts, note, Sheet, small } from '#papers'
 import { rosterOf } from '#members'
 import { type Context, DomainError } from '#platform'
-import { type Answers, latestOf } from '#procedures'
+import type { Answers } from '#procedures'
 import { adultFrom, dated, dayOf, meetingAfterNotice, probationEnds } from '#rules'
 import { above, approves } from './books.ts'
+import { answersAfter, asCorrected, isCorrection } from './days.ts'
 import { candidateOf, findOnFile, type OnFile, wayOf } from './rows.ts'
 import { calledAt } from './votes.ts'
 import { defined, namesIn, type Paper, papersOf, probationOf, said, stagesOf, sumsOf, toUse } from './way.ts'
 
 interface File {
   whole: Whole
+  /** With the days as they were corrected. */
+  rows: readonly EntryRow[]
   name: string
   /** With what tells them from a namesake. */
   called: string
@@ -175,9 +178,9 @@ const forms: Partial<Record<Paper, Form>> = {
 const repeated: readonly Paper[] = ['examination', 'observation', 'decision', 'settlement']
 
 function thenOf(file: File, entry: EntryRow, places: ReadonlyMap<string, string>): Then {
-  const { rows, county } = file.whole
+  const [{ rows }, { county }] = [file, file.whole]
   const before = rows.slice(0, rows.indexOf(entry) + 1)
-  const answers = latestOf(before.map((row) => ({ form: defined.forms[defined.steps[row.step]?.form ?? ''] ?? {}, answers: row.answers })))
+  const answers = answersAfter(before)
   // A step that was taken before a move was taken by the organisations of that time.
   const left = rows.slice(before.length).find(({ step }) => step === 'arrive')
   return {
@@ -208,7 +211,7 @@ function writeParticulars(sheet: Sheet, { name, branch, person }: File): void {
 
 function writeForm(sheet: Sheet, file: File, paper: Paper, title: string, places: ReadonlyMap<string, string>): void {
   const { steps = [], rows, signed = [] } = forms[paper] ?? {}
-  const entries = file.whole.rows.filter(({ step }) => steps.includes(step)).slice(repeated.includes(paper) ? 0 : -1)
+  const entries = file.rows.filter(({ step }) => steps.includes(step)).slice(repeated.includes(paper) ? 0 : -1)
   sheet.mark(paper, title)
   sheet.title(title)
   writeParticulars(sheet, file)
@@ -286,14 +289,15 @@ function writeCourse(sheet: Sheet, { whole, person }: File, today: string): void
     { head: ['步骤', '事项', '日期'].map((text) => centred(text, true)) },
   )
   const aside = whole.rows.filter(({ answers }) => (answers['reason'] ?? answers['formerBranch'] ?? answers['why']) !== undefined)
-  for (const { step, on, answers } of aside) {
+  for (const { step, on, answers, byName } of aside) {
+    const day = (key: string) => dated(said(answers, key)).zh
     const why = said(answers, 'reason') || said(answers, 'formerBranch') || choice('leaving', 'why', answers['why'])
-    sheet.paragraph(
-      `${dated(said(answers, 'returnedOn') || said(answers, 'leftOn') || on).zh}${defined.steps[step]?.words.zh}：${why}`,
-      note,
-      0,
-    )
+    const what = isCorrection(step)
+      ? `${byName}更正“${choice('correction', 'which', answers['which'])}”，由${day('was')}改为${day('day')}`
+      : defined.steps[step]?.words.zh
+    sheet.paragraph(`${dated(said(answers, 'returnedOn') || said(answers, 'leftOn') || on).zh}${what}：${why}`, note, 0)
   }
+  if (said(way.answers, 'formerUntil') !== '') sheet.paragraph(`曾有党籍，至${dated(said(way.answers, 'formerUntil')).zh}。`, note, 0)
   sheet.heading('时间核对', body)
   const adult = person.bornOn === undefined ? [] : [adultFrom(person.bornOn, { on: whole.openedOn, at: whole.county }).sentence]
   for (const { zh } of [...adult, ...sumsOf(way)]) sheet.paragraph(zh, note, 0)
@@ -309,6 +313,7 @@ export async function fileOf(ctx: Context, whole: Whole, wanted: string | undefi
   const person = (await findOnFile(ctx, memberId)) ?? { name: applied }
   const file: File = {
     whole,
+    rows: asCorrected(whole.rows),
     person,
     name: person.name,
     called: await calledAt(ctx, whole),

@@ -1,13 +1,15 @@
-/** Somebody who was on their way before the platform goes on at their stage. Only the days that the record lacks are asked for. */
+/** Somebody who was on their way before the platform goes on at their stage. Only the days that the record lacks are asked for, and the superior confirms them. */
 import { randomUUID } from 'node:crypto'
 import { openWithPast } from '#cases'
-import type { joinAdmission } from '#contract/admission'
+import { joinAdmission } from '#contract/admission'
+import { stages } from '#contract/members'
 import type { BodyOf } from '#contract/operation'
-import { cannot, type Context, DomainError, inTurn, type Node, type Services, sql, wrong } from '#platform'
+import { accountsOf, cannot, type Context, DomainError, inTurn, mustAgree, type Node, type Services, sql, wrong } from '#platform'
 import type { Answers } from '#procedures'
-import { dayOf, examinationsBy, probationExtendedUntil, talkBy, targetFrom } from '#rules'
+import { dated, dayOf, examinationsBy, probationExtendedUntil, talkBy, targetFrom } from '#rules'
+import { mustBeAdult } from './days.ts'
 import { findOnFile, mustAdmit, type OnFile, rowsWhere } from './rows.ts'
-import { mustBeAdult } from './steps.ts'
+import { defined, said } from './way.ts'
 
 type Body = BodyOf<typeof joinAdmission>
 
@@ -38,7 +40,28 @@ function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string,
   return { activistOn, targetOn }
 }
 
-/** The same again changes nothing. @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE, SAME_PERSON, KIND_NOT_APPLICABLE, DATES_DISAGREE */
+/** Stage and days take the place of steps that the committee would have taken. @throws DomainError AGREEMENT_NEEDED */
+async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, id: string, body: Body, file: OnFile, past: Answers) {
+  const days = Object.entries(defined.forms['joined'] ?? {}).filter(([key]) => said(past, key) !== '')
+  const told = (language: 'zh' | 'en') => [
+    stages.words[file.stage as 'ACTIVIST'][language],
+    ...days.map(([key, { words }]) => `${words[language]} ${dated(said(past, key))[language]}`),
+  ]
+  await mustAgree(ctx, services, {
+    operation: joinAdmission,
+    needs: 'change:organisation',
+    node: branch,
+    about: {
+      zh: `${branch.name}的${file.name}接着办入党手续：${told('zh').join('，')}。请对照党委的备案和审批材料。`,
+      en: `${file.name} of ${branch.name} goes on with their admission: ${told('en').join(', ')}. Compare what the committee has on file.`,
+    },
+    asked: { params: { organisationId: branch.id, admissionId: id }, body },
+    matter: [body.memberId],
+    concerns: [...(await accountsOf(ctx, [body.memberId])).values()],
+  })
+}
+
+/** The same again changes nothing. @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE, SAME_PERSON, KIND_NOT_APPLICABLE, DATES_DISAGREE, AGREEMENT_NEEDED */
 export async function join(ctx: Context, services: Services, branch: Node, id: string, body: Body): Promise<void> {
   const { memberId } = body
   mustAdmit(branch)
@@ -76,6 +99,7 @@ export async function goOn(
   const today = dayOf(ctx.now)
   const past = pastOf(file, body, branch.county, today)
   const isApplicant = file.stage === 'APPLICANT'
+  if (!isApplicant) await mustBeConfirmed(ctx, services, branch, id, body, file, past)
   const answers = { candidate: { memberId, name: file.name }, ...(isApplicant && past) }
   const opening = { step: 'open', side: 'branch', nodeId: branch.id, accountId: by.id, byName: by.name, answers }
   const joining = { step: 'join', side: 'machine', nodeId: null, accountId: null, byName: null, answers: { ...past, joinedAs: file.stage } }

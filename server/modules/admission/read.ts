@@ -7,8 +7,9 @@ import { holds } from '#contract/roles'
 import { findNodes, seatsOf, superiorsOf, trailOf } from '#organisations'
 import { type Context, DomainError, type Node, type RawBuilder, type Services, sql, type Task, type TasksOf } from '#platform'
 import { type Answers, isKnown, isMember } from '#procedures'
-import { approvalBy, dayOf, monthsIn } from '#rules'
+import { approvalBy, dayOf } from '#rules'
 import { approves, quotaOf, stockOf } from './books.ts'
+import { correctable, isCorrection } from './days.ts'
 import { isOnTheWay } from './join.ts'
 import { admits, candidateOf, isWithin, type Row, rowsWhere, wayOf } from './rows.ts'
 import { gatheringsFor, motionsIn, outcomeOf } from './votes.ts'
@@ -126,7 +127,7 @@ async function knownTo(ctx: Context, step: string, { answers }: Way, asked: read
     keptIn: 'COMMITTEE',
     introducer: answers['mentor'],
     secondIntroducer: answers['secondMentor'],
-    months: monthsIn(said(answers, 'resolved')),
+    day: null,
     bookNumber: asked.includes('bookNumber') ? (await stockOf(ctx, ctx.post.node)).next : null,
   }
   const known = again === true ? answers : usual
@@ -146,13 +147,12 @@ async function actsIn(ctx: Context, keys: Keys, whole: Whole, decided: string | 
   const next = nextOf(way, today)
   const acts: Shown['acts'] = []
   for (const { step, words, form: name } of steps) {
+    const options = isCorrection(step) ? correctable(whole, step) : Object.fromEntries(missing.map((one) => [one.paper, one.words]))
+    if ((step === 'hold' || isCorrection(step)) && Object.keys(options).length === 0) continue
     const questions = Object.entries(defined.forms[name ?? ''] ?? {})
       .filter(([key, field]) => !isKnown(field) && (key !== 'delay' || today > (approval?.day ?? '')))
-      .map(
-        ([key, field]) =>
-          [key, key === 'held' ? { ...field, options: Object.fromEntries(missing.map((one) => [one.paper, one.words])) } : field] as const,
-      )
-    if ((questions.length === 0 && step !== decided) || (step === 'hold' && missing.length === 0)) continue
+      .map(([key, field]) => [key, key === 'held' || key === 'which' ? { ...field, options } : field] as const)
+    if (questions.length === 0 && step !== decided) continue
     if (defined.steps[step]?.by === 'committee' && !approves(ctx.post.node)) continue
     const form = Object.fromEntries(questions) as Shown['acts'][number]['form']
     const main = step === next?.step && (next.askOn ?? today) <= today
@@ -178,6 +178,7 @@ export async function get(ctx: Context, keys: Keys, whole: Whole): Promise<Shown
   const motions = motionsIn(way)
   const { decided, amiss } = await outcomeOf(ctx, whole)
   const mayPlan = holds(ctx.post.role, 'write:gathering', ctx.post.node.id === whole.organisationId)
+  const [title, counted, countedEn] = ['resolved', 'counted', 'countedEn'].map((key) => said(answers, key))
   const last = whole.rows.findLast((entry, n) => entry.state !== whole.rows[n - 1]?.state)
   ctx.audit({ operation: 'admission.getAdmission', county: whole.county, subjectId: row.memberId, rows: 1 })
   return {
@@ -186,6 +187,7 @@ export async function get(ctx: Context, keys: Keys, whole: Whole): Promise<Shown
     facts: factsOf([
       ...helpersIn(answers),
       ['志愿书编号', 'Application book', state === 'TRAINED' || state === 'SPOILT' ? '' : said(answers, 'bookNumber')],
+      ['曾有党籍，至', 'Once a member, until', said(answers, 'formerUntil')],
       ['原党支部', 'Former branch', said(answers, 'formerBranch')],
     ]),
     sums: sumsOf(way),
@@ -193,7 +195,7 @@ export async function get(ctx: Context, keys: Keys, whole: Whole): Promise<Shown
     acts: await actsIn(ctx, keys, whole, decided?.step),
     seen: whole.rows.length,
     returned: said(last?.answers ?? {}, 'reason') || null,
-    resolved: [13, 16, 17, 24].includes(row.next?.number ?? 0) ? `${said(answers, 'resolved')}：${said(answers, 'counted')}` : null,
+    resolved: [13, 16, 17, 24].includes(row.next?.number ?? 0) ? say(`${title}：${counted}`, `“${title}”: ${countedEn || counted}`) : null,
     meeting:
       motions.length === 0
         ? null

@@ -1,19 +1,21 @@
 /** What is checked before a step of an admission, and what it does to the record of the person. */
-import type { Consequences, EntryRow, Whole } from '#cases'
+import { type Consequences, type EntryRow, letLook, type Whole } from '#cases'
 import { changeStanding, enterApplicant, linkAccount, releaseApplicant, rosterOf, setStage } from '#members'
 import { findNode } from '#organisations'
 import { cannot, type Context, DomainError, type Services, sql, wrong } from '#platform'
 import { type Answers, isPerson, membersIn } from '#procedures'
-import { addMonths, adultFrom, approvalBy, dayOf, examinationsBy, isTrained, rule, settlementBy, talkBy } from '#rules'
+import { addMonths, approvalBy, dated, dayOf, examinationsBy, extendedTo, isTrained, monthsIn, rule, settlementBy, talkBy } from '#rules'
 import { approves, issueBook, voidBook } from './books.ts'
+import { mustBeAdult, mustBearCorrection, outOfTime } from './days.ts'
 import { admits, candidateOf, findOnFile, mustAdmit, wayOf } from './rows.ts'
-import { mustFitExtension, mustStillHold, outcomeOf } from './votes.ts'
-import { defined, earliestOf, missingIn, nextOf, probationOf, said } from './way.ts'
+import { extensionAmiss, mustStillHold, outcomeOf } from './votes.ts'
+import { defined, missingIn, nextOf, probationOf, said } from './way.ts'
 
-/** @throws DomainError DATES_DISAGREE when they were not of age on that day */
-export function mustBeAdult(bornOn: string, day: string, county: string, path: string): void {
-  const { day: from, sentence } = adultFrom(bornOn, { on: day, at: county })
-  if (day < from) throw wrong('DATES_DISAGREE', path, sentence.zh, sentence.en)
+/** @throws DomainError DATES_DISAGREE when a former membership had not ended by that day */
+function mustComeAfter(formerUntil: string, day: string, path: string): void {
+  if (day >= formerUntil) return
+  const { zh, en } = dated(formerUntil)
+  throw wrong('DATES_DISAGREE', path, `此人的党籍到${zh}为止，重新申请要在这以后。`, `They were a member until ${en}, and apply again after that.`)
 }
 
 const opens: Consequences['opens'] = async (ctx, services, { organisation: branch }, answers) => {
@@ -24,23 +26,19 @@ const opens: Consequences['opens'] = async (ctx, services, { organisation: branc
   const bornOn = person.identityNumber.replace(/^\d{6}(\d{4})(\d\d)(\d\d).*$/, '$1-$2-$3')
   mustBeAdult(bornOn, appliedOn, branch.county, 'body.answers.appliedOn')
   const [ethnicity, education, work] = [said(answers, 'ethnicity'), said(answers, 'education'), said(answers, 'work')]
-  const memberId = await enterApplicant(ctx, services, branch, {
-    ...person,
-    bornOn,
-    ethnicity,
-    education,
-    work,
-    branchSince: appliedOn,
-  }).catch((error: unknown) => {
-    if (!(error instanceof DomainError) || error.code !== 'IDENTITY_NUMBER_TAKEN') throw error
-    throw wrong(
-      'IDENTITY_NUMBER_TAKEN',
-      'body.answers.person',
-      '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
-      'This identity number is on record, and a person applies in one branch only. If it is this branch, go on there; otherwise ask the committee to transfer them, with their papers.',
-    )
-  })
-  return { candidate: { memberId, name: person.name.trim() }, dueOn: talkBy(appliedOn, branch.county).day }
+  const { memberId, formerUntil } = await enterApplicant(ctx, services, branch, { ...person, bornOn, ethnicity, education, work, branchSince: appliedOn }).catch(
+    (error: unknown) => {
+      if (!(error instanceof DomainError) || error.code !== 'IDENTITY_NUMBER_TAKEN') throw error
+      throw wrong(
+        'IDENTITY_NUMBER_TAKEN',
+        'body.answers.person',
+        '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
+        'This identity number is on record, and a person applies in one branch only. If it is this branch, go on there; otherwise ask the committee to transfer them, with their papers.',
+      )
+    },
+  )
+  mustComeAfter(formerUntil ?? '', appliedOn, 'body.answers.appliedOn')
+  return { candidate: { memberId, name: person.name.trim() }, dueOn: talkBy(appliedOn, branch.county).day, ...(formerUntil && { formerUntil }) }
 }
 
 /** @throws DomainError SAME_PERSON, NOT_ALLOWED, WRONG_STATE, KIND_NOT_APPLICABLE unless the caller may act for this person here and now */
@@ -80,14 +78,6 @@ async function mustBeFull(ctx: Context, whole: Whole, answers: Answers): Promise
   }
 }
 
-/** The day of a step is the first that its form asks for. @throws DomainError DATES_DISAGREE */
-function mustBeInOrder(whole: Whole, step: string, answers: Answers): void {
-  const key = Object.entries(defined.forms[defined.steps[step]?.form ?? ''] ?? {}).find(([, { type }]) => type === 'day')?.[0] ?? ''
-  const earliest = earliestOf(step, wayOf(whole))
-  if (earliest !== null && said(answers, key) !== '' && said(answers, key) < earliest.day)
-    throw wrong('DATES_DISAGREE', `body.answers.${key}`, earliest.sentence.zh, earliest.sentence.en)
-}
-
 type Bring = (ctx: Context, whole: Whole, answers: Answers) => Answers | Promise<Answers>
 
 const ofMeeting: Bring = async (ctx, whole) => {
@@ -122,6 +112,29 @@ const settling: Bring = async (ctx, whole) => {
   return {}
 }
 
+function discussBy(whole: Whole, requestedOn: string): string {
+  const [, from = ''] = [probationOf(wayOf(whole)).day, requestedOn].toSorted()
+  const { months } = rule('DEV-TIMES', { on: from, at: whole.county }).params['discuss'] as { months: number }
+  return addMonths(from, months)
+}
+
+/** The entry brings the day anew, with the time that runs from it; the one that was wrong stays in the file. */
+const correcting =
+  (step: string): Bring =>
+  async (ctx, whole, answers) => {
+    const [key, day, { state, county }] = [said(answers, 'which'), said(answers, 'day'), wayOf(whole)]
+    const file = await findOnFile(ctx, candidateOf(whole).memberId)
+    if (file !== undefined) mustBeAdult(file.bornOn, day, county, 'body.answers.day')
+    mustComeAfter(said(whole.life.answers, 'formerUntil'), day, 'body.answers.day')
+    mustBearCorrection(whole, step, answers)
+    return {
+      [key]: day,
+      was: whole.life.answers[key],
+      ...(key === 'appliedOn' && state === 'APPLIED' && { dueOn: talkBy(day, county).day }),
+      ...(key === 'requestedOn' && state === 'REQUESTED' && { dueOn: discussBy(whole, day) }),
+    }
+  }
+
 const bringing: Readonly<Record<string, Bring>> = {
   examine: counting('examined', 'activistOn', 'examinedOn'),
   observe: counting('observed', 'admittedOn', 'observedOn'),
@@ -139,31 +152,18 @@ const bringing: Readonly<Record<string, Bring>> = {
     return issuing(ctx, whole, answers)
   },
   reissue: issuing,
-  approve(ctx, whole, answers) {
-    const { day, atTheLatest, sentence } = approvalBy(said(whole.life.answers, 'admittedOn'), whole.county)
-    const on = said(answers, 'approvedOn')
-    if (on > atTheLatest)
-      throw wrong(
-        'DATES_DISAGREE',
-        'body.answers.approvedOn',
-        `${sentence.zh}。请点“退回支部重新办”。`,
-        `${sentence.en}. Send it back to the branch.`,
-      )
-    if (on > day && said(answers, 'delay') === '')
-      throw wrong('INVALID', 'body.answers.delay', `请写明特殊情况。${sentence.zh}`, `Give the special reason. ${sentence.en}`)
-    return settling(ctx, whole, answers)
-  },
-  request(_ctx, whole, answers) {
-    const [from = ''] = [probationOf(wayOf(whole)).day, said(answers, 'requestedOn')].toSorted((a, b) => b.localeCompare(a))
-    const { months } = rule('DEV-TIMES', { on: from, at: whole.county }).params['discuss'] as { months: number }
-    return { dueOn: addMonths(from, months) }
-  },
+  approve: settling,
+  request: (_ctx, whole, answers) => ({ dueOn: discussBy(whole, said(answers, 'requestedOn')) }),
+  amend: correcting('amend'),
+  rectify: correcting('rectify'),
   makeFull: settling,
   disqualify: settling,
-  async extend(ctx, whole, answers) {
+  async extend(ctx, whole) {
     await mustStillHold(ctx, whole)
-    const admittedOn = said(whole.life.answers, 'admittedOn')
-    return { extendedUntil: mustFitExtension(admittedOn, Number(answers['months']), whole.county, 'body.answers.months') }
+    const months = monthsIn(said(whole.life.answers, 'resolved')) ?? 0
+    const amiss = extensionAmiss(wayOf(whole), months)
+    if (amiss !== undefined) throw cannot('WRONG_STATE', `请退回支部复议。${amiss.zh}`, `Send it back. ${amiss.en}`)
+    return { months, extendedUntil: extendedTo(said(whole.life.answers, 'admittedOn'), months, whole.county).day }
   },
   hold: (_ctx, { life }, answers) => ({ held: [...new Set([life.answers['held'] ?? [], answers['held']].flat())] }),
   archive(ctx, whole) {
@@ -179,7 +179,9 @@ const bringing: Readonly<Record<string, Bring>> = {
 
 async function brings(ctx: Context, whole: Whole, step: string, answers: Answers): Promise<Answers> {
   if (ctx.caller.account !== null) await mustBeTheirs(ctx, whole, step)
-  mustBeInOrder(whole, step, answers)
+  const amiss = outOfTime(step, wayOf(whole), answers)
+  if (amiss !== undefined)
+    throw wrong(amiss.key === 'delay' ? 'INVALID' : 'DATES_DISAGREE', `body.answers.${amiss.key}`, amiss.sentence.zh, amiss.sentence.en)
   await mustBeFull(ctx, whole, answers)
   return (await bringing[step]?.(ctx, whole, answers)) ?? {}
 }
@@ -219,6 +221,9 @@ async function moved(ctx: Context, services: Services, whole: Whole, added: read
     values (${county}, ${id}, ${candidateOf(whole).memberId}, ${organisationId}, ${offices.get('branch')?.path}, ${way.state},
       ${nextOf(way, dayOf(ctx.now))?.askOn ?? null}, ${closedOn})
     on conflict (county, id) do update set state = excluded.state, ask_on = excluded.ask_on, closed_on = excluded.closed_on`)
+  // Days that came with the person are the committee's to correct, before it has had a turn.
+  const committee = offices.get('committee')
+  if (added.length === 0 && whole.rows.length > 1 && committee !== undefined) await letLook(ctx, whole, committee)
   for (const entry of added) await carryOut(ctx, services, whole, entry)
 }
 

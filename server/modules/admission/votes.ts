@@ -9,7 +9,7 @@ import { listEver } from '#members'
 import { mergedInto, seatsOf } from '#organisations'
 import { cannot, type Context, hashOf, idOf, type Node, type Sentence, type Services, sql, wrong } from '#platform'
 import type { Answers } from '#procedures'
-import { addMonths, committeesOf, dated, extendedTo, type Motion, motionIn, motionInWords, namedIn, probationExtendedUntil } from '#rules'
+import { addMonths, committeesOf, dated, extendedTo, monthsIn, type Motion, motionIn, motionInWords, namedIn, probationExtendedUntil } from '#rules'
 import { candidateOf, wayOf } from './rows.ts'
 import { earliestOf, said, say, type Way } from './way.ts'
 
@@ -75,14 +75,18 @@ function amissIn({ resolution, kinds, heldOn }: Resolved, motion: Motion, way: W
     return say('没有按“接收党员、转正”表决，请重新表决。', 'It was not voted on as an admission; vote again.')
   const earliest = earliestOf(open[way.state]?.[motion] ?? '', way)
   if (earliest !== null && heldOn < earliest.day) return say(`开早了。${earliest.sentence.zh}`, `It was too early. ${earliest.sentence.en}`)
-  return resolution.passed ? undefined : resolution.sentence
+  if (!resolution.passed) return resolution.sentence
+  return motion === 'EXTEND' ? extensionAmiss(way, monthsIn(resolution.title) ?? 0) : undefined
 }
 
 /** 应到…实到…赞成…，with the sum of the rule. */
-function countedIn({ resolution }: Resolved): string {
+function countedIn({ resolution }: Resolved): Answers {
   const { eligible, present, agree, against, abstain, writtenOpinions, sentence } = resolution
   const written = writtenOpinions > 0 ? `，未到会党员会前书面赞成${writtenOpinions}票` : ''
-  return `应到会有表决权${eligible}人，实到${present}人；赞成${agree}票，反对${against}票，弃权${abstain}票${written}。${sentence.zh}`
+  return {
+    counted: `应到会有表决权${eligible}人，实到${present}人；赞成${agree}票，反对${against}票，弃权${abstain}票${written}。${sentence.zh}`,
+    countedEn: `${present} of ${eligible} with a vote were present; ${agree} agreed, ${against} were against, ${abstain} abstained, ${writtenOpinions} agreed in writing. ${sentence.en}`,
+  }
 }
 
 interface Outcome {
@@ -122,7 +126,7 @@ export async function outcomeOf(ctx: Context, whole: Whole): Promise<Outcome> {
         ? say('两人以上须逐个讨论和表决，请一人一项重新表决。', 'People are voted on one by one; vote again, an item for each.')
         : amissIn(vote, motion, way)
     if (why === undefined) {
-      const answers = { gathering: gatheringId, resolved: resolution.title, counted: countedIn(vote) }
+      const answers = { gathering: gatheringId, resolved: resolution.title, ...countedIn(vote) }
       return { decided: { step, motion, heldOn, answers }, amiss: null }
     }
     amiss = say(`${dated(heldOn).zh}“${resolution.title}”：${why.zh}`, `“${resolution.title}” on ${dated(heldOn).en}: ${why.en}`)
@@ -165,12 +169,12 @@ export async function gatheringsFor(ctx: Context, whole: Whole, today: string) {
   return [...all.filter(isOn), ...free.slice(0, 3)].map((one) => ({ id: one.id, title: one.title, day: one.day, isOn: isOn(one) }))
 }
 
-/** @throws DomainError DATES_DISAGREE unless a probation may be extended by so many months */
-export function mustFitExtension(admittedOn: string, months: number, county: string, path: string): string {
-  const { day } = extendedTo(admittedOn, months, county)
-  const { earliest, latest, sentence } = probationExtendedUntil(admittedOn, county)
-  if (day < earliest || day > latest) throw wrong('DATES_DISAGREE', path, sentence.zh, sentence.en)
-  return day
+/** Why this probation cannot be extended by so many months. */
+export function extensionAmiss({ answers, county }: Way, months: number): Sentence | undefined {
+  const { day } = extendedTo(said(answers, 'admittedOn'), months, county)
+  const { earliest, latest, sentence } = probationExtendedUntil(said(answers, 'admittedOn'), county)
+  if (day >= earliest && day <= latest) return undefined
+  return say(`决议要写明延长几个月。${sentence.zh}`, `The resolution says by how many months. ${sentence.en}`)
 }
 
 /** Adds the item to a gathering, or plans a new one with it. The same again changes nothing. @throws DomainError WRONG_STATE, DATES_DISAGREE */
@@ -185,7 +189,8 @@ export async function putItem(
   const way = wayOf(whole)
   if (!motionsIn(way).includes(motion))
     throw cannot('WRONG_STATE', '现在不能表决这一项，请看下一步是什么。', 'This cannot be voted on now; see what comes next.')
-  if (motion === 'EXTEND') mustFitExtension(said(way.answers, 'admittedOn'), months, way.county, 'body.months')
+  const amiss = motion === 'EXTEND' ? extensionAmiss(way, months) : undefined
+  if (amiss !== undefined) throw wrong('DATES_DISAGREE', 'body.months', amiss.zh, amiss.en)
   const item = {
     id: itemOf(candidateOf(whole).memberId, motion),
     title: motionInWords(motion, await calledAt(ctx, whole), months),

@@ -51,7 +51,7 @@ const branches = new Map<number, { branch: Acting; ids: string[] }>()
 const of = (size: number) => branches.get(size) ?? expect.unreachable()
 
 const actingAt = async (
-  ...[role, name, more]: [Parameters<OpenTestHouse['signIn']>[0], string, { name: string; memberId?: string }]
+  ...[role, name, more]: [Parameters<OpenTestHouse['signIn']>[0], string, { name: string; memberId?: string; phone?: string }]
 ): Promise<Acting> => ({
   person: await place.signIn(role, name, more),
   at: place.node(name),
@@ -149,7 +149,7 @@ test('a village elects: from the request to the minute in which the posts change
   )
   const branch = await actingAt('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普', memberId: li })
   await actingAt('RECORDER', '甲村党支部', { name: '白云芬', memberId: bai })
-  const member = await actingAt('MEMBER', '甲村党支部', { name: '盘文亮', memberId: pan })
+  const member = await actingAt('MEMBER', '甲村党支部', { name: '盘文亮', memberId: pan, phone: '10000001002' })
 
   const election = await askForElection(branch, town, { seats: 3 })
   expect((await branch.person.refusal(openCase, requesting(branch, { what: 'TERM', meetOn: today, seats: 3, deputy: false }))).code).toBe(
@@ -220,8 +220,9 @@ test('a village elects: from the request to the minute in which the posts change
   await mark('ABSENT', ma)
   expect(await refused(election, 'reply')).toContain('点名后来改过')
   await mark('PRESENT_ONSITE', ma)
+  const told = { secretaryPhone: '10000001002', recorderPhone: '10000001003' }
   expect(await postsAt(branch)).toEqual(['李阿普 BRANCH_SECRETARY', '白云芬 RECORDER'])
-  expect(await act(election, 'reply', { documentNo: '甲党发〔2026〕9号' })).toBe('SEATED')
+  expect(await act(election, 'reply', { documentNo: '甲党发〔2026〕9号', ...told })).toBe('SEATED')
   expect(await postsAt(branch)).toEqual(['盘文亮 BRANCH_SECRETARY', '王伟 RECORDER'])
   expect(await termAt(branch)).toMatchObject({
     seq: 9,
@@ -461,17 +462,34 @@ describe('bad luck', () => {
   })
 })
 
-test('the outgoing secretary does not choose the number that gets the post', async () => {
+test('no post goes to a number that one person alone has chosen', async () => {
   const at = '乙村党支部'
-  const said = memberBody({ name: '岩当选', phone: '19800000071' })
-  const [memberId = ''] = await register(at, [said, { name: '岩监票' }, { name: '岩投票' }])
+  const [secretaryPhone, recorderPhone, outgoing, ofTown] = ['19800000071', '19800000072', '19800000073', '19800000074']
+  const said = [memberBody({ name: '岩当选', phone: secretaryPhone }), memberBody({ name: '岩组织', phone: recorderPhone })]
+  const ids = await register(at, [...said, { name: '岩委员' }, { name: '岩落选' }, { name: '岩监票' }])
+  const [winner = '', recorder = '', third = ''] = ids
   const branch = await actingAt('BRANCH_SECRETARY', at, { name: '老书记' })
-  const election = await begin(branch, 0)
-  await nominate(election, slate([], [memberId]))
+  const renumber = ({ person }: Acting, n: number, phone: string, version: number) =>
+    person.call(putMember, {
+      params: { organisationId: branch.at.id, memberId: ids[n] ?? '' },
+      body: memberBody({ ...said[n], phone, version }),
+    })
+  // Before anything is asked for, the secretary lets himself in as the one, and whoever replies prepares to be the other.
+  await renumber(branch, 0, outgoing, 1)
+  const intruder = await place.signIn('MEMBER', at, { name: '岩当选', memberId: winner, phone: outgoing })
+  await renumber(town, 1, ofTown, 1)
+  const election = await begin(branch, 3)
+  await nominate(election, slate(ids.slice(0, 4), [winner]))
   await meet(election)
-  await count(election, { [memberId]: 3 })
-  await act(election, 'report')
-  expect.soft(JSON.stringify((await viewOf(election, town)).advice), 'whoever replies sees it').toContain('0071')
-  const asked = { params: { organisationId: branch.at.id, memberId }, body: { ...said, phone: '19800000072', version: 1 } }
-  expect((await branch.person.refusal(putMember, asked)).code).toBe('AGREEMENT_NEEDED')
+  await count(election, { [winner]: 5, [recorder]: 5, [third]: 5 })
+  await meet(election)
+  await count(election, { [winner]: 3 })
+  await act(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
+  expect(await refused(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
+  await agreed(town.person, () => renumber(branch, 0, secretaryPhone, 2))
+  expect((await intruder.ask(listMyTasks)).status, 'he does not stay signed in').toBe(401)
+  expect(await refused(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('您本人改的')
+  await act(election, 'reply', { secretaryPhone })
+  expect(await postsAt(branch)).not.toContain('岩组织 RECORDER')
+  expect(await postsAt(branch)).toContain('岩当选 BRANCH_SECRETARY')
 })

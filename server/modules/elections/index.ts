@@ -1,12 +1,11 @@
 /** Elections 换届选举: the consequences of procedures/membership/election.ts, and its papers (domain.md §1.2). */
 import { consequences } from '#cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/elections'
-import { provideElecting } from '#members'
 import { handlePaper } from '#papers'
 import { handle, type Module } from '#platform'
 import { paperOf } from './papers.ts'
 import { presentElection, readElection } from './read.ts'
-import { findRunning, outlookOf } from './request.ts'
+import { outlookOf } from './request.ts'
 import { endLapsed, followEnds } from './seat.ts'
 import { ofElections } from './steps.ts'
 
@@ -16,16 +15,13 @@ export const elections: Module = {
   handlers: (services) => [
     handle(getElectionOutlook, (ctx, { node }) => outlookOf(ctx, node)),
     handle(getElection, async (ctx, { node, params, query }) =>
-      presentElection(ctx, services, await readElection(ctx, services, node, params.caseId), query.on),
+      presentElection(ctx, await readElection(ctx, services, node, params.caseId), query.on),
     ),
     handlePaper(getElectionPaper, async (ctx, { node, params, query }) =>
       paperOf(ctx, await readElection(ctx, services, node, params.caseId), query.paper),
     ),
   ],
-  provides() {
-    consequences.set('election', ofElections)
-    provideElecting(async (ctx, branch) => (await findRunning(ctx, branch)) !== undefined)
-  },
+  provides: () => void consequences.set('election', ofElections),
   projections: [followEnds],
   jobs: (services) => [endLapsed(services)],
 }

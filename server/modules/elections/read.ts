@@ -10,7 +10,7 @@ import { courseIn, namesIn, requestOf, saidAll, saidLast, sheetsIn, whenOf } fro
 import { papersOf } from './papers.ts'
 import { dayIn, organisationOf, plannedDay } from './people.ts'
 import { adviceOn } from './request.ts'
-import { numbersOf } from './seat.ts'
+import { toAskFor } from './seat.ts'
 import { obstaclesOf } from './steps.ts'
 
 /** For those who may read its case. @throws DomainError NOT_FOUND, WRONG_STATE, ENDED */
@@ -43,7 +43,6 @@ const byHand: Sentence = {
 
 export async function presentElection(
   ctx: Context,
-  services: Services,
   whole: Whole,
   on: string | undefined,
 ): Promise<z.output<typeof Election>> {
@@ -55,7 +54,7 @@ export async function presentElection(
   const nominated = saidLast(whole, 'nominate')?.noted
   return {
     organisation: requestOf(whole).whose,
-    advice: stateOf(whole.life) === 'REPORTED' ? await numbersOf(ctx, services, node, whole) : adviceOn(requestOf(whole), whenOf(whole)),
+    advice: stateOf(whole.life) === 'REPORTED' ? toAskFor(node, whole) : adviceOn(requestOf(whole), whenOf(whole)),
     names: { ...names, ...namesIn(whole) },
     nomination: nominated === undefined ? null : { candidates: nominated.candidates, exclusions: nominated.exclusions },
     consented: saidLast(whole, 'consent')?.consent.excluded ?? [],

@@ -11,14 +11,11 @@ const at = (key: string, { zh, en }: Sentence) => wrong('INVALID', `body.answers
 /** Seats that make a committee. */
 const isOfCommittee = ({ role }: { role: string }) => role !== '书记' && role !== '副书记'
 
-export const findRunning = (ctx: Context, { id }: Node): Promise<{ id: string } | undefined> =>
-  ctx.find(sql<{ id: string }>`select id from cases.case where received_by = ${id} and closed_on is null and procedure = 'election'`)
-
 export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
   const today = dayOf(ctx.now)
   const [term, running, { ids }] = await Promise.all([
     findTerm(ctx, node.id, today),
-    findRunning(ctx, node),
+    ctx.find(sql<{ id: string }>`select id from cases.case where received_by = ${node.id} and closed_on is null and procedure = 'election'`),
     whyNoElection(node) === undefined ? electableOn(ctx, node, today) : { ids: [] },
   ])
   const seats = term?.seats ?? []

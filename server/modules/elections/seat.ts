@@ -1,11 +1,11 @@
 /** What the superior's answer does: the term, its seats and the posts on the platform, in the transaction of the reply. */
 import { type EntryRow, moveByItself, readWhole, type Whole } from '#cases'
 import { isCommittee } from '#contract/roles'
-import { memberOf } from '#members'
+import { phoneOf } from '#members'
 import { findTerm, getOrganisation, type SeatHeld, seatElected, type TermHeld, termYears } from '#organisations'
-import { accountsOf, addJob, type Context, type Job, type Node, type Projection, type Sentence, type Services, sql, tell } from '#platform'
-import { stateOf } from '#procedures'
-import { addYears, type Course, maskPhone } from '#rules'
+import { accountsOf, addJob, type Context, type Job, type Node, type Projection, type Sentence, type Services, sql, tell, wrong } from '#platform'
+import { type Answers, stateOf } from '#procedures'
+import { addYears, type Course } from '#rules'
 import { courseIn, namesIn, requestOf, saidLast, type Story, whenOf } from './history.ts'
 import { organisationOf } from './people.ts'
 
@@ -23,23 +23,42 @@ export function seatsIn(story: Story, { elected }: Course): SeatHeld[] {
     })
 }
 
-/** The numbers that get a post with the reply. The branch wrote them down, so whoever replies sees them, as a security administrator would. */
-export async function numbersOf(ctx: Context, { identity }: Services, node: Node, whole: Whole): Promise<Sentence[]> {
-  const seats = isCommittee(node) ? [] : seatsIn(whole, courseIn(whole)).filter(({ role }) => role === '书记' || role === '组织委员')
-  const said: Sentence[] = []
-  for (const { memberId, name } of seats) {
-    const accountId = (await accountsOf(ctx, [memberId])).get(memberId)
-    const phone =
-      accountId === undefined
-        ? (await memberOf(ctx, node.county, memberId))?.phoneMasked
-        : maskPhone(await identity.phoneOf(ctx, accountId))
-    if (phone)
-      said.push({
-        zh: `批复后，${name}的岗位给手机号${phone}。批复前请核对是本人的号码。`,
-        en: `With the reply the post of ${name} goes to ${phone}. Check first that the number is theirs.`,
-      })
+/** The seats that come with a post, and the answer of the reply that holds the number for it. */
+const numberFor: Readonly<Record<string, string>> = { 书记: 'secretaryPhone', 组织委员: 'recorderPhone' }
+
+/** Whom whoever replies asks for their numbers. */
+export const toAskFor = (node: Node, whole: Whole): Sentence[] =>
+  seatsIn(whole, courseIn(whole))
+    .filter(({ role }) => !isCommittee(node) && role in numberFor)
+    .map(({ name }) => ({
+      zh: `请向${name}本人问手机号，批复时填上，岗位就给这个号码；不要照抄名册。不填，岗位以后由安全管理员授予。`,
+      en: `Ask ${name} in person for their number, not the roster, and give it with the reply: the post goes to it. Without it, the security administrator gives the post later.`,
+    }))
+
+/**
+ * Whose number two people have given: one wrote it into the file, and whoever replies has heard it from the member.
+ * @throws DomainError INVALID where the two differ, or are one person
+ */
+async function vouchedFor(ctx: Context, { identity, secrets }: Services, seats: readonly SeatHeld[], said: Answers): Promise<string[]> {
+  const vouched: string[] = []
+  for (const { role, memberId, name } of seats) {
+    const heard = said[numberFor[role] ?? '']
+    if (typeof heard !== 'string') continue
+    const amiss = (zh: string, en: string) => wrong('INVALID', `body.answers.${numberFor[role]}`, zh, en)
+    const [accountId, file] = [(await accountsOf(ctx, [memberId])).get(memberId), await phoneOf(ctx, secrets, memberId)]
+    if (heard.replaceAll(/\D/g, '') !== (accountId === undefined ? file.phone : await identity.phoneOf(ctx, accountId)))
+      throw amiss(
+        `${name}登记的不是这个号码。请再问一遍；没有问错，就请支部先改正党员信息里的手机号，或者空着不填。`,
+        `${name} is on record with another number. Ask again; if it is right, have the branch correct the record first, or leave this empty.`,
+      )
+    if (file.phoneBy === ctx.account.id)
+      throw amiss(
+        `${name}的号码是您本人改的，要由另一个人核对：请同事来批复，或者空着不填。`,
+        `You changed the number of ${name} yourself, so another person checks it: let a colleague reply, or leave this empty.`,
+      )
+    vouched.push(memberId)
   }
-  return said
+  return vouched
 }
 
 /** A new term begins on the day of its first election. */
@@ -65,7 +84,9 @@ export async function follow(ctx: Context, services: Services, whole: Whole, [en
   if (entry === undefined || !['SEATED', 'EXTENDED'].includes(stateOf(whole.life))) return
   const node = await organisationOf(ctx, whole)
   const { documentNo = whole.number } = entry.answers as { documentNo?: string }
-  await seatElected(ctx, services, node, { id: entry.id, documentNo, term: await termAfter(ctx, node, whole, entry.on) })
+  const term = await termAfter(ctx, node, whole, entry.on)
+  const vouched = await vouchedFor(ctx, services, term.seats, entry.answers)
+  await seatElected(ctx, services, node, { id: entry.id, documentNo, term, vouched })
 }
 
 /** Nobody is written out of an election without hearing of it. */

@@ -8,7 +8,7 @@ import type { Post as PostShape } from '#contract/identity'
 import { putOffice } from '#contract/posts'
 import { roles } from '#contract/roles'
 import { phoneOf } from '#members'
-import { type SeatHeld, seatsOf } from '#organisations'
+import { type Elected, type SeatHeld, seatsOf } from '#organisations'
 import {
   accountsOf,
   cannot,
@@ -74,7 +74,7 @@ const listFormer = (ctx: Context, node: Node, seats: readonly SeatHeld[]): Promi
 
 /**
  * The registered secretary gets the post, once a security administrator agrees; whoever led the branch before hands it over in the same moment.
- * @param isElected the superior has just approved their election, and nobody else is asked
+ * @param isElected the superior has just approved their election and heard their number from them, and nobody else is asked
  * @throws DomainError NOT_FOUND when they are not the secretary, PHONE_NEEDED, POSTS_SEPARATE, AGREEMENT_NEEDED
  */
 export async function give(
@@ -108,6 +108,7 @@ export async function give(
         zh: `授予${seat.name}（${phone}）${node.name}的支部书记岗位：文件登记的书记，自${seat.from}任职。${names.length === 0 ? '' : `${names.join('、')}的支部书记岗位同时结束。`}`,
         en: `${seat.name} (${phone}) is to have the post of branch secretary at ${node.name}: registered by document as its secretary from ${seat.from}.${names.length === 0 ? '' : ` That of ${names.join(', ')} ends in the same moment.`}`,
       },
+      beside: { zh: '号码是支部登记的，请先向本人核对。', en: 'The branch wrote the number down: check it with them first.' },
       asked: { params: { organisationId: node.id, memberId } },
       concerns: [accountId],
     })
@@ -181,11 +182,11 @@ async function giveRecords(ctx: Context, services: Services, node: Node, seat: S
   })
 }
 
-/** After an election the posts go with the seats. Those of the outgoing end even where a successor cannot sign in yet. */
-async function handOver(ctx: Context, services: Services, node: Node, outgoing: readonly SeatHeld[]): Promise<void> {
+/** After an election the posts go with the seats, to numbers that were vouched for. Those of the outgoing end even where a successor cannot sign in yet. */
+async function handOver(ctx: Context, services: Services, node: Node, { outgoing, vouched }: Elected): Promise<void> {
   const seats = await seatsOf(ctx, [node.id])
   const leaders = seats.filter((seat) => seat.role === '书记' || seat.role === '副书记')
-  const secretary = leaders.find((seat) => seat.role === '书记')
+  const secretary = leaders.find((seat) => seat.role === '书记' && vouched.includes(seat.memberId))
   if (secretary !== undefined) await give(ctx, services, node, secretary.memberId, true).catch(keptBack)
   const gone = (from: readonly SeatHeld[]) => outgoing.filter(({ memberId }) => !from.some((seat) => seat.memberId === memberId))
   // A post may have been given to a number that is not in the member's file.
@@ -196,14 +197,14 @@ async function handOver(ctx: Context, services: Services, node: Node, outgoing: 
         as s("memberId" uuid, name text, post text)
       where p.role = s.post and (a.subject_id = s."memberId" or (a.subject_id is null and a.name = s.name)))`)
   for (const { id } of former) await services.identity.endPost(ctx, id)
-  const recorder = seats.find((seat) => seat.role === '组织委员')
+  const recorder = seats.find((seat) => seat.role === '组织委员' && vouched.includes(seat.memberId))
   if (recorder !== undefined) await giveRecords(ctx, services, node, recorder).catch(keptBack)
   await seekNext(ctx, node)
 }
 
-/** Whoever was registered as the secretary is to have the post. @param outgoing who sat there before an election */
-export async function giveToRegistered(ctx: Context, services: Services, node: Node, outgoing?: readonly SeatHeld[]): Promise<void> {
-  if (outgoing !== undefined && led.includes(node.kind)) await handOver(ctx, services, node, outgoing)
+/** Whoever was registered as the secretary is to have the post. After an election nobody is asked to give it to a number that nobody vouched for. */
+export async function giveToRegistered(ctx: Context, services: Services, node: Node, elected?: Elected): Promise<void> {
+  if (elected !== undefined && led.includes(node.kind)) return handOver(ctx, services, node, elected)
   const without = await findWithoutPost(ctx, node)
   if (without === null) return
   await give(ctx, services, node, without.memberId).catch(keptBack)

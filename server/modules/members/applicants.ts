@@ -4,7 +4,7 @@ import { MemberInput } from '#contract/members'
 import { type Context, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { belongs } from './affiliation.ts'
-import { sealPersonal } from './personal.ts'
+import { checkedIdentity, sealPersonal } from './personal.ts'
 import { write } from './write.ts'
 
 interface Applicant {
@@ -20,8 +20,11 @@ interface Applicant {
   branchSince: string
 }
 
-/** @returns the id of the new record @throws DomainError IDENTITY_NUMBER_TAKEN */
-export async function enterApplicant(ctx: Context, services: Services, branch: Node, applicant: Applicant): Promise<string> {
+/**
+ * Whoever applies again gets a new record, so that the old one still tells the rosters of its time; their account goes along if they give its number.
+ * @returns with the day on which a former membership ended @throws DomainError IDENTITY_NUMBER_TAKEN
+ */
+export async function enterApplicant(ctx: Context, services: Services, branch: Node, applicant: Applicant) {
   const memberId = randomUUID()
   const input = MemberInput.parse({
     ...applicant,
@@ -38,8 +41,19 @@ export async function enterApplicant(ctx: Context, services: Services, branch: N
     contact: 'IN_CONTACT',
     mobility: 'RESIDENT',
   })
+  const { secrets } = services
+  const other = sealPersonal(secrets, randomUUID(), null)
+  const former = await ctx.find(sql<{ id: string; county: string; endedOn: string | null }>`
+    select id, county, ended_on from members.give_up_number(
+      ${secrets.lookups('identity', checkedIdentity(input.identityNumber))}::bytea[], ${input.name}, ${other.identitySealed}, ${other.identityHash})`)
   await write(ctx, services, branch, memberId, input)
-  return memberId
+  if (former !== undefined) {
+    await ctx.query(sql`update platform.account set subject_id = ${memberId}
+      where subject_id = ${former.id} and phone_hash = any(${secrets.lookups('phone', applicant.phone)}::bytea[])`)
+    ctx.audit({ operation: 'members.putMember', county: former.county, subjectId: former.id, rows: 1 })
+    ctx.after(() => services.forget())
+  }
+  return { memberId, formerUntil: former?.endedOn ?? null }
 }
 
 /** Whoever leaves before becoming a member leaves the file, and their numbers with them: they may apply again, in any branch. */

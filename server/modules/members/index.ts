@@ -22,7 +22,7 @@ export { nameDots } from './list.ts'
 export { namesOf as memberNamesOf, ownCounties } from './read.ts'
 export { endsBelow } from './standing.ts'
 export { type RosterMember, rosterOf, talliesOf } from './roster.ts'
-export { holdsMembers, keepOwnPhone, provideElecting, refuseTaken, write as writeMember } from './write.ts'
+export { holdsMembers, keepOwnPhone, refuseTaken, write as writeMember } from './write.ts'
 export { introduced, transferIn } from './letter.ts'
 export { atBranch, mustBeFreeToGo, provideUndecided, transfer, transferOut } from './transfer.ts'
 

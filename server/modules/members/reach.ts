@@ -46,10 +46,10 @@ export const membersCalled = (ctx: Context, scope: Scope, name: string): Promise
     select id, unnest(former_counties || county) as county from members.member m where plain = ${plain(name)} and ${scope.covers(sql`m.path`)} order by id limit 1000`)
 
 /** The branch of a member inside the caller's scope and the number they left, opened; null when there is none. For their account, never to be shown. */
-export async function phoneOf(ctx: Context, secrets: Secrets, memberId: string): Promise<{ organisationId: string; phone: string | null }> {
-  const { organisationId, phone } = await ctx.get(sql<{ organisationId: string; phone: Buffer | null }>`
-    select organisation_id, phone_sealed as phone from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
-  return { organisationId, phone: phone === null ? null : secrets.open(phone) }
+export async function phoneOf(ctx: Context, secrets: Secrets, memberId: string) {
+  const { phone, ...known } = await ctx.get(sql<{ organisationId: string; phone: Buffer | null; phoneBy: string | null }>`
+    select organisation_id, phone_sealed as phone, phone_by from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
+  return { ...known, phone: phone === null ? null : secrets.open(phone) }
 }
 
 /** Does anybody belong to this branch? */

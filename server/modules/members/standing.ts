@@ -93,9 +93,14 @@ export async function agreeOnPhone(
   await superiorAgrees(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
 }
 
-/** Tells the owner, in case it was not them. */
-export const tellMoved = (ctx: Context, accountId: string, phone: string): Promise<unknown> =>
-  tell(ctx, [accountId], {
+/** The new number is the only way in: whoever had the old one may not have been its owner. Both are told, in case it was. */
+export async function moveAccount(ctx: Context, { identity, outgoing, forget }: Services, accountId: string, phone: string): Promise<void> {
+  const text = `【一公里】支部已把您登录的号码改为${maskPhone(phone)}。如果不对，请马上告诉上级党组织。`
+  await outgoing.write(ctx, accountId, await identity.phoneOf(ctx, accountId), text, 86_400)
+  await identity.movePhone(ctx, accountId, phone)
+  await identity.shutOut(ctx, accountId)
+  ctx.after(() => forget(accountId))
+  await tell(ctx, [accountId], {
     kind: 'members.phone',
     title: { zh: `您以后用${maskPhone(phone)}登录`, en: `You sign in with ${maskPhone(phone)} from now on` },
     body: {
@@ -106,6 +111,7 @@ export const tellMoved = (ctx: Context, accountId: string, phone: string): Promi
     href: '/me',
     once: `members.phone:${ctx.now.toISOString()}`,
   })
+}
 
 interface Change {
   operation: Operation

@@ -31,11 +31,11 @@ import {
   findPerson,
   isInFile,
   isMember,
+  moveAccount,
   onRecord,
   type OnRecord,
   refuseOffices,
   settlePosts,
-  tellMoved,
 } from './standing.ts'
 import { recount } from './tallies.ts'
 
@@ -45,12 +45,6 @@ type Input = BodyOf<typeof putMember>
 export const holdsMembers = (kind: string): boolean => ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'].includes(kind)
 export const holdsNone = (name: string) =>
   cannot('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
-
-/** Is an election under way in this branch? The module that holds them stands above, and says. */
-let isElecting: ((ctx: Context, branch: Node) => Promise<boolean>) | undefined
-export function provideElecting(provided: typeof isElecting): void {
-  isElecting = provided
-}
 
 /**
  * Registers or updates a member of this branch; another standing than that on record is a correction. The same request twice is the same member once.
@@ -90,11 +84,7 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
     const isOther = !services.secrets.lookups('identity', identity).some((hash) => hash.equals(before.identityHash))
     const isRenamed = before.name !== input.name
     // Whoever has not signed in yet does so with this number and under this name, and with a seat confirms what others have written.
-    // While the branch elects, any member may be about to have one, and a post with it.
-    const opensSeat =
-      (isOtherPhone || isRenamed) &&
-      person.accounts.length === 0 &&
-      ((await isSeatedAbove(ctx, branch, memberId)) || (isMember(before) && (await isElecting?.(ctx, branch)) === true))
+    const opensSeat = (isOtherPhone || isRenamed) && person.accounts.length === 0 && (await isSeatedAbove(ctx, branch, memberId))
     if (isOther || (opensSeat && isRenamed)) await agreeOnPerson(ctx, services, branch, memberId, before, input, sealed, person)
     else {
       // The account of one person does not go over to another.
@@ -103,13 +93,12 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
     }
   }
   const { identityNumber: _number, phone: _phone, branchSince: since, ...columns } = content
-  const member = { ...columns, ...spellPerson(input.name), ...sealed, contentHash }
+  const isWayIn = before !== undefined && isOtherPhone && person.accounts.length === 0
+  const chosenBy = moving === undefined ? isWayIn && { phoneBy: ctx.account.id } : { phoneBy: null }
+  const member = { ...columns, ...spellPerson(input.name), ...sealed, ...chosenBy, contentHash }
   const { county, id: nodeId, path } = branch
   await ctx.query(save('members.member', before, { county, id: memberId }, member, { organisationId: nodeId, path }))
-  if (moving !== undefined && input.phone) {
-    await services.identity.movePhone(ctx, moving, input.phone)
-    await tellMoved(ctx, moving, input.phone)
-  }
+  if (moving !== undefined && input.phone) await moveAccount(ctx, services, moving, input.phone)
   const place = isInFile(input) ? { organisationId: branch.id, groupId: input.groupId } : null
   await belongs(ctx, branch.county, memberId, place, before === undefined ? (since ?? today) : today, since !== null)
   if (before !== undefined && since !== null) await isHereSince(ctx, branch.county, memberId, branch.id, since)

@@ -28,14 +28,14 @@ export function whyNoElection({ kind, name, ended }: Node): Sentence | undefined
 }
 
 /**
- * Enters the reply as the document of this term. Whoever has a new seat has its post at once, and whoever has left has it no more.
+ * Enters the reply as the document of this term. Whoever has a new seat and is `vouched` for has its post at once, and whoever has left has it no more.
  * @throws DomainError CHANGE_NOT_POSSIBLE
  */
 export async function seatElected(
   ctx: Context,
   services: Services,
   node: Node,
-  { id, documentNo, term }: { id: string; documentNo: string; term: TermHeld },
+  { id, documentNo, term, vouched }: { id: string; documentNo: string; term: TermHeld; vouched: readonly string[] },
 ): Promise<void> {
   const today = dayOf(ctx.now)
   const before = await findTerm(ctx, node.id, today)
@@ -43,7 +43,7 @@ export async function seatElected(
   if (before !== null && before.seq !== term.seq) await putTerm(ctx, node.id, { ...before, seats: [] }, term.startOn)
   // An extension seats nobody.
   if (before?.seq === term.seq && before.extendedTo !== term.extendedTo) return
-  await giveOffice?.(ctx, services, node, before?.seats ?? [])
+  await giveOffice?.(ctx, services, node, { outgoing: before?.seats ?? [], vouched })
   await seatGuests(ctx, services, node)
   ctx.after(() => services.forget())
 }

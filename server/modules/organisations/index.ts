@@ -19,7 +19,7 @@ export { carryOut as carryOutChange, mergedInto, preview as previewChange } from
 export { asListed } from './rows.ts'
 export { seatElected, whyNoElection } from './elected.ts'
 export { factsAfter, factsOf, type OrganisationFacts } from './facts.ts'
-export { provideOffices, seatGuests } from './seated.ts'
+export { type Elected, provideOffices, seatGuests } from './seated.ts'
 export { search as searchOrganisations } from './search.ts'
 export { another, isSeated, type Other, whoElse } from './whoElse.ts'
 export { endSeats, findTerm, rolesOf, type SeatHeld, seatsOf, setSeats, type TermHeld, termYears } from './terms.ts'

@@ -3,8 +3,15 @@ import { isCommittee } from '#contract/roles'
 import { accountsOf, type Context, endPosts, type Node, type Services, subjectsAt } from '#platform'
 import { type SeatHeld, seatsOf } from './terms.ts'
 
-/** @param outgoing who sat there before, where the seats come from an election that was held and approved on the platform */
-type GiveOffice = (ctx: Context, services: Services, organisation: Node, outgoing?: readonly SeatHeld[]) => Promise<void>
+/** An election that was held and approved on the platform. */
+export interface Elected {
+  /** Who sat there before. */
+  outgoing: readonly SeatHeld[]
+  /** Members whose number the superior has heard from them. */
+  vouched: readonly string[]
+}
+
+type GiveOffice = (ctx: Context, services: Services, organisation: Node, elected?: Elected) => Promise<void>
 
 /** Called after a term of office was entered, in the same transaction. */
 export let giveOffice: GiveOffice | undefined

@@ -28,7 +28,7 @@ export function Way({ admission, face }: WayProps) {
         <section className="admission-part">
           <NextStep next={next} />
           {returned !== null && <p className="late">{t('admission.returned', { reason: returned })}</p>}
-          {resolved !== null && <p className="inset">{resolved}</p>}
+          {resolved !== null && <p className="inset">{t(resolved)}</p>}
           <Acts admission={admission} face={face} />
         </section>
       )}
