@@ -186,7 +186,16 @@ export const joinAdmission = operation({
     extendedUntil: Day.optional(),
   }),
   returns: Admission,
-  fails: ['NOT_FOUND', 'ID_TAKEN', 'KIND_NOT_APPLICABLE', 'DATES_DISAGREE', 'WRONG_STATE', 'SAME_PERSON', 'AGREEMENT_NEEDED', 'PROOF_NEEDED'],
+  fails: [
+    'NOT_FOUND',
+    'ID_TAKEN',
+    'KIND_NOT_APPLICABLE',
+    'DATES_DISAGREE',
+    'WRONG_STATE',
+    'SAME_PERSON',
+    'AGREEMENT_NEEDED',
+    'PROOF_NEEDED',
+  ],
 })
 
 export const putOnAgenda = operation({

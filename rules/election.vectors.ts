@@ -5,6 +5,24 @@ import { byStrokes } from './strokes.ts'
 
 const when = { on: '2026-03-10', at: '532530' }
 
+/** domain.md §17: four fifths to elect, half to meet, more than half to pass and to be there for an admission. */
+export const quorums: [withVote: number, elect: number, meet: number, pass: number][] = [
+  [3, 3, 2, 2],
+  [5, 4, 3, 3],
+  [7, 6, 4, 4],
+  [11, 9, 6, 6],
+  [23, 19, 12, 12],
+  [24, 20, 12, 13],
+  [50, 40, 25, 26],
+]
+
+/** domain.md §17: a fifth more, rounded up. */
+export const surpluses: [seats: number, candidates: number][] = [
+  [3, 4],
+  [5, 6],
+  [7, 9],
+]
+
 export interface CountVector {
   name: string
   /** Expected, present. */

@@ -199,6 +199,7 @@ export function slateAmiss(
   const least = leastCandidates(open.MEMBER, when)
   if (open.MEMBER > 0 && slate.MEMBER.length < least.need) return least.sentence
   if (open.SECRETARY > 0 && slate.SECRETARY.length === 0) return say('请提名书记候选人。', 'Name a candidate for secretary.')
+  if (course.elected.length + slate.MEMBER.length + leaders.length === 0) return say('请提名副书记候选人。', 'Name a candidate for deputy.')
   if (committee !== null && leaders.some((id) => !committee.includes(id) && !slate.MEMBER.includes(id)))
     return say('书记、副书记从委员中选出，候选人也要是委员候选人。', 'Secretary and deputy come from the committee: name them for it too.')
   if (slate.SECRETARY.length === 1 && slate.DEPUTY.length === 1 && new Set(leaders).size === 1)

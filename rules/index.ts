@@ -17,7 +17,7 @@ export {
   namedIn,
   settlementBy,
 } from './admission.ts'
-export { dated, probationEnds, probationExtendedUntil, talkBy, targetFrom } from './deadlines.ts'
+export { dated, probationEnds, probationExtendedUntil, talkBy, targetFrom, remindOn } from './deadlines.ts'
 export { addDays, addMonths, addYears, dayInWords, dayOf, daysFrom, endOfMonth, isDay } from './dates.ts'
 export {
   activityOf,

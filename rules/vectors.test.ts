@@ -25,16 +25,7 @@ test('letters of introduction and their receipts', () => {
   expect(receiptVectors.map(receiptOf)).toEqual(receiptVectors.map(({ gives }) => gives))
 })
 
-// n: with a vote · four fifths to elect · half to meet · more than half to pass and to admit
-test.each([
-  [3, 3, 2, 2],
-  [5, 4, 3, 3],
-  [7, 6, 4, 4],
-  [11, 9, 6, 6],
-  [23, 19, 12, 12],
-  [24, 20, 12, 13],
-  [50, 40, 25, 26],
-])('of %i with a vote: %i to elect, %i to meet, %i to pass', (n, elect, meet, pass) => {
+test.each(election.quorums)('of %i with a vote: %i to elect, %i to meet, %i to pass', (n, elect, meet, pass) => {
   const all = { eligible: n, present: n }
   expect([electionQuorum(all, when).need, meetingQuorum(all, when).need, committeeQuorum(all, when).need]).toEqual([elect, meet, meet])
   expect([admissionQuorum(all, when).need, resolution({ eligible: n, agree: n }, when).need]).toEqual([pass, pass])
@@ -46,7 +37,7 @@ test.each([
 })
 
 test('a fifth more candidates than seats, and at least one', () => {
-  expect([3, 5, 7].map((seats) => leastCandidates(seats, when).need)).toEqual([4, 6, 9])
+  expect(election.surpluses.map(([seats]) => [seats, leastCandidates(seats, when).need])).toEqual(election.surpluses)
 })
 
 test.each(election.counts.map((vector) => [vector.name, vector] as const))('a count: %s', (_name, vector) => {

@@ -41,7 +41,12 @@ const running = ['ASKED', 'NOMINATED', 'REPORTED', ...atBranch] as const
 const notWhoDid = ['open', 'nominate', 'renominate', 'meet', 'meetAgain', 'count', 'strike', 'reduce', 'decline', 'report'] as const
 const isElection = 'answers.what == "TERM" || answers.what == "BY_ELECTION"'
 const why = { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } as const
-const documentNo = { words: say('批复的文号？', 'The number of the reply?'), short: say('文号', 'Number'), type: 'text', optional: true } as const
+const documentNo = {
+  words: say('批复的文号？', 'The number of the reply?'),
+  short: say('文号', 'Number'),
+  type: 'text',
+  optional: true,
+} as const
 /** It is on record, and asked all the same: a post goes only to a number that two people have given. */
 const heard = { type: 'text', telephone: true, optional: true } as const
 

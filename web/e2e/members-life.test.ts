@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getMyDues } from '#contract/dues'
 import { getMyMember } from '#contract/members'
 import { addMonths } from '#rules'
-import { becomeMember } from './life/admission.ts'
+import { becomeMember, phone } from './life/admission.ts'
 import { payDues } from './life/dues.ts'
 import { electionChapter } from './life/election.ts'
 import { openStage, type Stage } from './life/stage.ts'
@@ -44,7 +44,7 @@ test('she moves to another prefecture, and her dues go along', { timeout: long }
 
 test('she is elected secretary there', { timeout: long }, async () => {
   const { memberId } = await herself()
-  const secretary = await electionChapter(stage, { branch: there.branch, clerk: there.secretary, superior: there.admin, memberId })
+  const secretary = await electionChapter(stage, { branch: there.branch, clerk: there.secretary, superior: there.admin, memberId, phone })
   expect(await secretary.call(getMyMember)).toMatchObject({ name, organisationId: there.branch.id, seats: ['书记'] })
 })
 

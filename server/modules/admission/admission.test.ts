@@ -10,6 +10,7 @@ import { getCase, openCase, revealCase, takeStep } from '#contract/cases'
 import { getMember, putMember, transferMember } from '#contract/members'
 import type { BodyIn } from '#contract/operation'
 import { putChange } from '#contract/organisations'
+import { getPaper } from '#contract/papers'
 import { amendGathering } from '#contract/record'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse } from '#house'
@@ -194,20 +195,25 @@ describe('meetings', () => {
     await meetOn(at, '2023-03-02', [{ admissionId: third, motion: 'ADMIT', title: '接收王伟东、王伟为预备党员' }])
     expect(await amissOf(third)).toContain('逐个讨论和表决')
     expect(await amissOf(first)).toContain('同名')
-    for (const [n, [present, agree, written]] of admissionVotes.filter(([, , , passed]) => !passed).entries()) {
-      await meetOn(at, addDays('2023-03-03', n), [{ admissionId: first, motion: 'ADMIT', agree, written }], present)
-      expect(await amissOf(first)).toContain(present === 3 ? '还差1人' : '没有通过')
+    const waiting = [...ids]
+    let last
+    for (const [n, [present, agree, written, passed]] of admissionVotes.entries()) {
+      const [admissionId = ''] = waiting
+      last = await meetOn(at, addDays('2023-03-26', n), [{ admissionId, motion: 'ADMIT', agree, written }], present)
+      const { body } = await at.secretary.ask(getPaper, { params: last.params, query: { kind: 'RESOLUTIONS' } })
+      const opinions = written === 0 ? '' : `.*书面同意${written}票`
+      expect(readPdf(body as Buffer).text).toMatch(
+        new RegExp(`党员6人，实到${present}人；赞成${opinions}.*表决${passed ? '通过' : '未通过'}`),
+      )
+      if (passed) waiting.shift()
+      else expect(await amissOf(admissionId)).toContain(present === 3 ? '还差1人' : '没有通过')
+      for (const id of ids) expect((await readAdmission(at, id)).state).toBe(waiting.includes(id) ? 'FILLED' : 'ADMITTED')
     }
-    const [one, ...others] = admissionVotes
-      .filter(([, , , passed]) => passed)
-      .map(([, agree, written], n) => ({ admissionId: ids[n] ?? '', motion: 'ADMIT' as const, agree, written }))
-    await meetOn(at, '2023-03-30', one ? [one] : [], 4)
-    expect([(await readAdmission(at, first)).state, (await readAdmission(at, second)).state]).toEqual(['ADMITTED', 'FILLED'])
-    const { params, agenda } = await meetOn(at, '2023-03-31', others, 4)
+    const { params, agenda } = last ?? expect.unreachable()
     expect(await printed(at, second, 'admission')).toContain('赞成3票，反对1票，弃权0票，未到会党员会前书面赞成1票')
     expect(await printed(at, third, 'admission')).toContain('赞成2票，反对2票，弃权0票，未到会党员会前书面赞成2票')
 
-    const body = { field: 'votes' as const, of: agenda[1]?.id ?? '', new: '1 3 0', reason: '票数抄错了' }
+    const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 3 0', reason: '票数抄错了' }
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }
     await agreed(at.admin, () => at.secretary.call(amendGathering, amendment))
     await goOn(at, third, 17)
@@ -283,13 +289,18 @@ test('whoever was disqualified applies again, elsewhere too and not before that 
     return { identityNumber, memberId, own }
   }
   const phone = '19800000031'
-  const [{ identityNumber, memberId, own }, dead] = [await ended('岩再来', 'DISQUALIFIED', phone), await ended('岩去世', 'DIED', '19800000032')]
+  const [{ identityNumber, memberId, own }, dead] = [
+    await ended('岩再来', 'DISQUALIFIED', phone),
+    await ended('岩去世', 'DIED', '19800000032'),
+  ]
   const refusal = async (...said: Parameters<typeof application>) =>
     (await beside.secretary.refusal(openCase, opening(beside, ...said))).code
   expect(await refusal('岩去世', today, dead.identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
   expect(await refusal('岩冒名', today, identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
   expect(await refusal('岩再来', addDays(today, -1), identityNumber)).toBe('DATES_DISAGREE')
-  expect((await apply(beside, '岩再来', today, identityNumber, phone)).facts).toMatchObject([{ words: { zh: '曾有党籍，至' }, value: today }])
+  expect((await apply(beside, '岩再来', today, identityNumber, phone)).facts).toMatchObject([
+    { words: { zh: '曾有党籍，至' }, value: today },
+  ])
   expect(await recordOf(at, memberId), 'the past stays').toMatchObject({ stage: 'FORMER', joinedOn: '2023-01-10' })
   expect(await own.call(contract.getMyAdmission)).toMatchObject({ organisationName: '乙村党支部' })
 })

@@ -59,7 +59,8 @@ export function correctable({ rows, life }: Whole, step: string): Record<string,
 /** Every step from the corrected one on is judged again. @throws DomainError WRONG_STATE, DATES_DISAGREE */
 export function mustBearCorrection(whole: Whole, step: string, answers: Answers): void {
   const key = said(answers, 'which')
-  if (!(key in whole.life.answers)) throw cannot('WRONG_STATE', '这一步还没有登记日子，请另选一步。', 'That step has no day yet; choose another.')
+  if (!(key in whole.life.answers))
+    throw cannot('WRONG_STATE', '这一步还没有登记日子，请另选一步。', 'That step has no day yet; choose another.')
   if (!(key in correctable(whole, step)))
     throw cannot('WRONG_STATE', '党委已经按这个日子办过，请党委更正。', 'The committee has relied on that day; ask it to correct it.')
   const rows = asCorrected<Row>([...whole.rows, { step, side: '', answers }])

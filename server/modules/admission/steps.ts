@@ -15,7 +15,12 @@ import { defined, missingIn, nextOf, probationOf, said } from './way.ts'
 function mustComeAfter(formerUntil: string, day: string, path: string): void {
   if (day >= formerUntil) return
   const { zh, en } = dated(formerUntil)
-  throw wrong('DATES_DISAGREE', path, `此人的党籍到${zh}为止，重新申请要在这以后。`, `They were a member until ${en}, and apply again after that.`)
+  throw wrong(
+    'DATES_DISAGREE',
+    path,
+    `此人的党籍到${zh}为止，重新申请要在这以后。`,
+    `They were a member until ${en}, and apply again after that.`,
+  )
 }
 
 const opens: Consequences['opens'] = async (ctx, services, { organisation: branch }, answers) => {
@@ -38,7 +43,11 @@ const opens: Consequences['opens'] = async (ctx, services, { organisation: branc
     },
   )
   mustComeAfter(formerUntil ?? '', appliedOn, 'body.answers.appliedOn')
-  return { candidate: { memberId, name: person.name.trim() }, dueOn: talkBy(appliedOn, branch.county).day, ...(formerUntil && { formerUntil }) }
+  return {
+    candidate: { memberId, name: person.name.trim() },
+    dueOn: talkBy(appliedOn, branch.county).day,
+    ...(formerUntil && { formerUntil }),
+  }
 }
 
 /** @throws DomainError SAME_PERSON, NOT_ALLOWED, WRONG_STATE, KIND_NOT_APPLICABLE unless the caller may act for this person here and now */

@@ -9,7 +9,18 @@ import { listEver } from '#members'
 import { mergedInto, seatsOf } from '#organisations'
 import { cannot, type Context, hashOf, idOf, type Node, type Sentence, type Services, sql, wrong } from '#platform'
 import type { Answers } from '#procedures'
-import { addMonths, committeesOf, dated, extendedTo, monthsIn, type Motion, motionIn, motionInWords, namedIn, probationExtendedUntil } from '#rules'
+import {
+  addMonths,
+  committeesOf,
+  dated,
+  extendedTo,
+  monthsIn,
+  type Motion,
+  motionIn,
+  motionInWords,
+  namedIn,
+  probationExtendedUntil,
+} from '#rules'
 import { candidateOf, wayOf } from './rows.ts'
 import { earliestOf, said, say, type Way } from './way.ts'
 

@@ -13,11 +13,13 @@ import * as meetings from '#contract/meetings'
 import { putMember } from '#contract/members'
 import { listNotifications } from '#contract/notifications'
 import { getOrganisation, putChange } from '#contract/organisations'
+import { getPaper } from '#contract/papers'
+import { putRecord } from '#contract/record'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse, type Planted } from '#house'
 import { changeStanding } from '#members'
-import { sql } from '#platform'
-import { addDays, addMonths, addYears, dayOf, inChinese } from '#rules'
+import { setClock, sql } from '#platform'
+import { addDays, addMonths, addYears, dated, dayOf, inChinese } from '#rules'
 import { election as vectors } from '#rules/vectors'
 import { agreed } from '../../test/agreed.ts'
 import {
@@ -44,7 +46,7 @@ import { smallTree } from '../../test/tree.ts'
 
 const today = dayOf(new Date())
 const below = (name: string, kind: Planted['kind'] = 'BRANCH'): Planted => ({ name, kind, above: '甲镇党委', county: '532530' })
-const sized = [5, 11, 24, 40]
+const sized = [3, 5, 11, 24, 40]
 let place: OpenTestHouse
 let town: Acting
 const branches = new Map<number, { branch: Acting; ids: string[] }>()
@@ -66,7 +68,7 @@ async function register(at: string, people: readonly Parameters<typeof memberBod
 
 const decide = (at: string, change: object) => ({
   params: { organisationId: place.node(at).id, changeId: randomUUID() },
-  body: { documentNo: randomUUID(), decidedOn: today, effectiveOn: today, change: change as never },
+  body: { documentNo: randomUUID(), decidedOn: dayOf(new Date()), effectiveOn: dayOf(new Date()), change: change as never },
 })
 
 function termUntil(at: string, nominalEndOn: string, seated: readonly (readonly [role: string, memberId: string])[], seq = 1) {
@@ -108,6 +110,7 @@ async function begin(branch: Acting, seats: number, more = {}): Promise<Electing
 
 beforeAll(async () => {
   const others = [
+    below('渐增党支部'),
     below('指挥部临时党支部', 'TEMP_BRANCH'),
     { ...below('园区党工委', 'WORK_COMMITTEE'), above: '甲县委' },
     { ...below('局党组', 'PARTY_GROUP'), above: '甲县委' },
@@ -151,12 +154,12 @@ test('a village elects: from the request to the minute in which the posts change
   await actingAt('RECORDER', '甲村党支部', { name: '白云芬', memberId: bai })
   const member = await actingAt('MEMBER', '甲村党支部', { name: '盘文亮', memberId: pan, phone: '10000001002' })
 
-  const election = await askForElection(branch, town, { seats: 3 })
+  const election = await askForElection(branch, town, { seats: 3, deputy: true })
   expect((await branch.person.refusal(openCase, requesting(branch, { what: 'TERM', meetOn: today, seats: 3, deputy: false }))).code).toBe(
     'WRONG_STATE',
   )
   expect(await waiting(town)).toEqual(['换届选举：请示待批复'])
-  expect(await textOf(election, '请示')).toContain('差额选举委员3名（候选人不少于4名）')
+  expect(await textOf(election, '请示')).toMatch(/差额选举委员3名（候选人不少于4名）.*正式党员11人，达到7人：设委员会/)
   expect(await refused(election, 'approve', {}, branch)).toContain('WRONG_STATE')
   await act(election, 'approve', { documentNo: '甲党发〔2026〕8号' })
   expect(await textOf(election, '请示的批复')).toMatch(/^甲镇党委关于同意换届选举的批复甲党发〔2026〕8号甲村党支部：/)
@@ -172,7 +175,10 @@ test('a village elects: from the request to the minute in which the posts change
   ]
   await nominate(election, slate([pan, li, otherWang, wang], [pan, li], [], away), [yang])
   expect(await textOf(election, '候选人请示')).toContain('陈金梅（外出半年以上')
-  expect(await textOf(election, '候选人批复')).toContain('同意杨春兰经党员大会通过后')
+  expect(await textOf(election, '候选人批复')).toMatch(/副书记暂缺。同意杨春兰经党员大会通过后/)
+  expect(await textOf(election, '选举办法')).toMatch(
+    /由党员大会选举委员3名，委员会全体会议选举书记1名。.*五分之四.*超过应到会有选举权人数的半数/,
+  )
   expect(await textOf(election, '委员选票')).toContain('王伟（1993年7月入党）王伟（1994年7月入党）李阿普盘文亮')
   expect(await textOf(election, '书记选票'), 'as approved, not by strokes').toContain('盘文亮李阿普')
   const asMember = { params: { organisationId: branch.at.id, caseId: election.caseId }, query: {} }
@@ -215,7 +221,9 @@ test('a village elects: from the request to the minute in which the posts change
   ).toContain('能当选这个职位')
   expect(await count(election, { [pan]: 3 })).toBe('ELECTED')
   await act(election, 'report', { duties: [{ memberId: wang, role: '组织委员' }] })
-  expect(await textOf(election, '选举结果报告')).toContain('书记盘文亮，组织委员王伟（1993年7月入党），委员王伟（1994年7月入党）')
+  expect(await textOf(election, '选举结果报告')).toContain(
+    '书记盘文亮，组织委员王伟（1993年7月入党），委员王伟（1994年7月入党）。当选的委员报请备案，书记报请批准。',
+  )
 
   await mark('ABSENT', ma)
   expect(await refused(election, 'reply')).toContain('点名后来改过')
@@ -269,7 +277,7 @@ describe('vectors worked out by hand, through the server and on paper', () => {
         continue
       }
       await act(election, 'count', { tally })
-      const { course, papers } = await viewOf(election)
+      const { course, papers, names } = await viewOf(election)
       const numbers = (some: readonly string[]) =>
         some
           .map((id) => numbered.indexOf(id))
@@ -283,20 +291,24 @@ describe('vectors worked out by hand, through the server and on paper', () => {
       const text = await textOf(election, papers.find(({ words }) => words.zh.includes('计票结果'))?.words.zh ?? '')
       expect(text, name).toContain(says)
       expect(text, name).toContain(gives === 'void' ? '投票无效' : `当选${gives.elected.length}人`)
+      for (const [n, { memberId, agree: votes }] of tally.votes.entries()) {
+        const result = gives === 'void' || gives.elected.includes(n) ? '当选' : gives.tied.includes(n) ? '票数相等' : '(差|名次)'
+        expect(text, name).toMatch(new RegExp(`${names[memberId]}(（另选）)?${votes}[\\d—]+${result}`))
+      }
       await act(election, 'strike', { why: '填错了' })
     }
     await act(election, 'stop', { why: '演练' })
   })
 
   test('who is expected', async () => {
-    for (const [size, present, consented, agree, expected, mayElect] of vectors.sittings.filter(([n]) => branches.has(n))) {
+    for (const [size, present, consented, agree, expected, mayElect] of vectors.sittings) {
       const { branch, ids } = of(size)
-      const election = await begin(branch, 3)
+      const election = await begin(branch, size === 3 ? 0 : 3)
       const left = ids.slice(size - consented)
       await nominate(
         election,
         slate(
-          ids.slice(0, 4),
+          size === 3 ? [] : ids.slice(0, 4),
           ids.slice(0, 1),
           [],
           left.map((memberId) => ({ memberId, reason: 'BEDRIDDEN' })),
@@ -309,6 +321,60 @@ describe('vectors worked out by hand, through the server and on paper', () => {
         `党员${expected}人，实到${present}人`,
       )
       await act(election, 'stop', { why: '演练' })
+    }
+  })
+
+  test('how many candidates', async () => {
+    const { branch, ids } = of(24)
+    for (const [seats, need] of vectors.surpluses) {
+      const election = await begin(branch, seats)
+      expect(await textOf(election, '请示')).toContain(`委员${seats}名（候选人不少于${need}名）`)
+      expect(await refused(election, 'nominate', slate(ids.slice(0, need - 1), ids.slice(0, 1)))).toContain(`至少提名${need}人`)
+      await act(election, 'nominate', slate(ids.slice(0, need), ids.slice(0, 1)))
+      await act(election, 'withdraw')
+    }
+  })
+
+  test('how many elect, meet, admit and pass, in a branch that grows', async () => {
+    const branch = await actingAt('RECORDER', '渐增党支部', { name: '白记录' })
+    const { person } = branch
+    const ids: string[] = []
+    for (const [daysAgo, [size, elect, meets, pass]] of vectors.quorums.entries()) {
+      const more = Array.from({ length: size - ids.length }, (_, n) => ({
+        name: `钱${inChinese(ids.length + n)}`,
+        branchSince: '2020-01-01',
+      }))
+      ids.push(...(await register('渐增党支部', more)))
+      const election = await begin(branch, 0)
+      await nominate(election, slate([], ids.slice(0, 1)))
+      expect(await refused(election, 'meet', await headCount(election, ids.slice(elect - 1)))).toContain('还差1人')
+      await meet(election, ids.slice(elect))
+      expect(await textOf(election, '书记计票单（空白）')).toMatch(
+        new RegExp(`党员${size}人，实到${elect}人，须有${elect}人.*至少${pass}票`),
+      )
+      await act(election, 'stop', { why: '演练' })
+
+      const [params, at, itemId] = [{ organisationId: branch.at.id, gatheringId: randomUUID() }, earlierToday(daysAgo + 1), randomUUID()]
+      const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
+      await person.call(meetings.putGathering, { params, body: { title: '党员大会', segments, mode: 'ONSITE', plannedStart: at } })
+      await person.call(meetings.notifyGathering, { params })
+      await person.call(meetings.startGathering, { params, body: { at } })
+      const printed = async (kind: 'MINUTES' | 'RESOLUTIONS') =>
+        readPdf((await person.ask(getPaper, { params, query: { kind } })).body as Buffer).text
+      /** All who are there agree. */
+      const votes = async (present: number) => {
+        const rows = ids.slice(0, present).map((memberId) => ({ memberId, state: 'PRESENT_ONSITE' as const, deviceAt: at }))
+        const { version } = await person.call(putAttendance, { params, body: { rows } })
+        const vote = { itemId, title: '议题', ballot: 'HANDS' as const, agree: present, against: 0, abstain: 0, writtenOpinions: 0 }
+        const resolutions = (['ADMISSION', 'ORDINARY'] as const).map((kind) => ({ ...vote, kind }))
+        const agenda = [{ id: itemId, title: '议题', note: '' }]
+        const held = { actualStart: at, actualEnd: new Date(Date.parse(at) + 60_000).toISOString(), hostId: ids[0] ?? '' }
+        await person.call(putRecord, { params, body: { ...held, agenda, resolutions, minutes: '表决。', lateReason: '补录', version } })
+        return printed('RESOLUTIONS')
+      }
+      expect(await votes(pass - 1)).toMatch(new RegExp(`党员${size}人，实到${pass - 1}人，须有${pass}人[^。]*不能讨论接收.*表决未通过`))
+      expect((await votes(pass)).match(new RegExp(`赞成${pass}票，须有${pass}票[^。]*决议通过`, 'g'))).toHaveLength(2)
+      expect(await printed('MINUTES')).toContain(`党员${size}人，实到${pass}人，须有${meets}人`)
     }
   })
 
@@ -419,32 +485,6 @@ describe('bad luck', () => {
     expect((await termAt(of(11).branch))?.seats[0]).toMatchObject({ role: '书记', memberId: ids[0] })
   })
 
-  test('early and later by a year at most', async () => {
-    const { branch, ids } = of(40)
-    const seated = [
-      ['书记', ids[0] ?? ''],
-      ['委员', ids[1] ?? ''],
-    ] as const
-    const asking = async (answers: object) => JSON.stringify(await branch.person.refusal(openCase, requesting(branch, { ...answers })))
-    const now = { what: 'TERM', meetOn: today, seats: 3, deputy: false }
-    await termUntil('40人党支部', addMonths(today, 13), seated)
-    expect(await asking({ ...now, reason: '工作需要' })).toContain('提前换届不超过1年')
-    await termUntil('40人党支部', addMonths(today, 9), seated)
-    expect(await asking(now)).toContain('body.answers.reason')
-    const early = await askForElection(branch, town, { ...now, reason: '全镇统一换届' })
-    expect(await textOf(early, '请示')).toContain('拟提前换届')
-    await act(early, 'refuse', { why: '按期进行' })
-    for (const [endsOn, , until, gives] of vectors.days.filter(([, asked]) => asked === 'extension')) {
-      await termUntil('40人党支部', endsOn, seated)
-      const extension = { what: 'EXTENSION', until, reason: '地震' }
-      if (gives === 'refused') expect(await asking(extension)).toContain('延期不超过1年')
-      else {
-        expect(await act(await askForElection(branch, town, extension), 'approve')).toBe('EXTENDED')
-        expect(await termAt(branch)).toMatchObject({ seq: 1, extendedTo: until, seats: [{}, {}] })
-      }
-    }
-  })
-
   test('who is appointed, and a villagers’ committee, hold no election here', async () => {
     const county = await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' })
     const asked = { what: 'TERM', meetOn: today, seats: 3, deputy: false }
@@ -492,4 +532,38 @@ test('no post goes to a number that one person alone has chosen', async () => {
   await act(election, 'reply', { secretaryPhone })
   expect(await postsAt(branch)).not.toContain('岩组织 RECORDER')
   expect(await postsAt(branch)).toContain('岩当选 BRANCH_SECRETARY')
+})
+
+// The last of this file: the clock goes to the year of the vectors.
+test('the days that were worked out by hand: early and later by a year at most', async () => {
+  setClock('2028-11-01T04:00:00Z')
+  town = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  const branch = await actingAt('RECORDER', '40人党支部', { name: '白记录' })
+  const seated = of(40)
+    .ids.slice(0, 2)
+    .map((id, n) => [n === 0 ? '书记' : '委员', id] as const)
+  const refusal = async (answers: Record<string, unknown>) =>
+    JSON.stringify(await branch.person.refusal(openCase, requesting(branch, answers)))
+  const says: Record<string, string> = {
+    TOO_EARLY: '提前换届不超过1年',
+    EARLY: '$选举是提前换届',
+    ON_TIME: '从$起提醒换届.*$选举是按期换届',
+    LATE: '$选举已过届满之日',
+    granted: '本届任期延至$.*最迟到$',
+    refused: '延期不超过1年',
+  }
+  for (const [endsOn, asked, day, gives] of vectors.days) {
+    await termUntil('40人党支部', endsOn, seated)
+    const answers = asked === 'election' ? { what: 'TERM', meetOn: day, seats: 3, deputy: false } : { what: 'EXTENSION', until: day }
+    const sentence = new RegExp((says[gives] ?? expect.unreachable()).replaceAll('$', dated(day).zh))
+    if (gives === 'TOO_EARLY' || gives === 'refused') {
+      expect(await refusal({ ...answers, reason: '地震' })).toMatch(sentence)
+      continue
+    }
+    if (gives === 'EARLY') expect(await refusal(answers)).toContain('body.answers.reason')
+    const election = await askForElection(branch, town, { ...answers, reason: '地震' })
+    expect(await textOf(election, '请示')).toMatch(sentence)
+    await act(election, gives === 'granted' ? 'approve' : 'withdraw')
+    expect(await termAt(branch)).toMatchObject({ seq: 1, extendedTo: gives === 'granted' ? day : null, seats: [{}, {}] })
+  }
 })

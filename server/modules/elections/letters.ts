@@ -2,15 +2,18 @@
 import { dropOutReasons, electedOffices, exclusionReasons } from '#contract/elections'
 import type { TermHeld } from '#organisations'
 import { dayInWords } from '#papers'
-import { byStrokes, citationOf, electionTiming, inChinese, judgeCount, leastCandidates } from '#rules'
+import { byStrokes, citationOf, electionTiming, inChinese, judgeCount, leastCandidates, remindOn, roundsAhead, rule } from '#rules'
 import { officeOf } from './ballots.ts'
 import { courseIn, namesIn, requestOf, saidAll, saidLast, sheetsIn, type Story, whenOf } from './history.ts'
+import { adviceOn } from './request.ts'
 import { seatsIn } from './seat.ts'
 
-export interface Letter {
+interface Letter {
   /** 关于……的请示 */
   title: string
   paragraphs: string[]
+  /** In small print below it: how its days and numbers come about. */
+  sums?: string[]
 }
 
 /** @param term the one that a reply begins */
@@ -44,7 +47,10 @@ const request: Write = (story) => {
     `根据${citationOf('ELEC-QUORUM')}，拟${planOf(story).replace(/^本届/, '将本届')}。`,
     '妥否，请批示。',
   ]
-  return { title: `关于${matterOf(story)}的请示`, paragraphs }
+  const reminded =
+    noted.term !== null && requestOf(story).what === 'TERM' ? [remindOn(noted.term.nominalEndOn, whenOf(story)).sentence] : []
+  const sums = [...reminded, ...adviceOn(requestOf(story), whenOf(story))].map(({ zh }) => zh)
+  return { title: `关于${matterOf(story)}的请示`, paragraphs, sums }
 }
 
 const approval: Write = (story) => {
@@ -60,9 +66,9 @@ function candidatesOf(story: Story): string[] {
   return electedOffices.flatMap((office) => {
     const ids = nominated?.candidates[office] ?? []
     const order = office === 'MEMBER' ? '（按姓氏笔画为序）' : ''
-    return ids.length === 0
-      ? []
-      : [`${electedOffices.words[office].zh}候选人${ids.length}名${order}：${ids.map((id) => names[id]).join('、')}。`]
+    // The request may have asked for a deputy.
+    if (ids.length === 0) return office === 'DEPUTY' && courseIn(story).open.DEPUTY > 0 ? ['这次不提名副书记候选人，副书记暂缺。'] : []
+    return [`${electedOffices.words[office].zh}候选人${ids.length}名${order}：${ids.map((id) => names[id]).join('、')}。`]
   })
 }
 
@@ -88,6 +94,29 @@ const consent: Write = (story) => {
   }
 }
 
+/** 选举办法, for the meeting to adopt before it votes. */
+export function methodOf(story: Story): string[] {
+  const [course, when] = [courseIn(story), whenOf(story)]
+  const ruled = (id: string) => rule(id, when).name_zh
+  const rounds = roundsAhead(course).map(
+    ({ office, seats, body }) => `${body === 'MEETING' ? '党员大会' : '委员会全体会议'}选举${electedOffices.words[office].zh}${seats}名`,
+  )
+  const base = rule('ELEC-WINNER', when).params['winnerBase'] === 'PRESENT' ? '实到会' : '应到会'
+  return [
+    `根据${citationOf('ELEC-QUORUM', when)}，制定本办法。`,
+    `这次以无记名投票方式，由${rounds.join('，')}。`,
+    `候选人已经上级党组织审查同意。${candidatesOf(story).join('')}`,
+    `${ruled('ELEC-QUORUM')}，方可选举。${ruled('ELEC-NO-PROXY')}。`,
+    `${ruled('ELEC-TELLERS')}。`,
+    '对候选人可以赞成、不赞成或者弃权；不赞成的可以另选他人，弃权的不能另选。不能写票的，可以请不是候选人的人按本人的意思代写。',
+    '收回的选票不多于投票人数，选举有效；多于投票人数，应当重新投票。每张选票所选人数不多于应选人数的有效，多于的无效。',
+    `赞成票超过${base}有选举权人数的半数，始得当选；过半数的人多于应选名额，得票多的当选。${ruled('ELEC-TIE')}。`,
+    `${ruled('ELEC-FEWER')}。`,
+    '计票结果由监票人签字，当场宣布，报上级党组织。',
+    '本办法经到会的选举人通过后施行。',
+  ].map((text, n) => `${inChinese(n + 1)}、${text}`)
+}
+
 const report: Write = (story) => {
   const [names, sheets] = [namesIn(story), sheetsIn(story)]
   const counts = sheets.flatMap(({ tally, noted: { round, sitting }, struck }, n) => {
@@ -104,6 +133,8 @@ const report: Write = (story) => {
     ]
   })
   const struck = sheets.length - counts.length
+  const has = (office: string) => courseIn(story).elected.some((one) => one.office === office)
+  const leaders = [...(has('SECRETARY') ? ['书记'] : []), ...(has('DEPUTY') ? ['副书记'] : [])].join('、')
   const paragraphs = [
     ...counts,
     ...saidAll(story, 'decline').map(({ leaving }) => `${names[leaving.memberId]}${dropOutReasons.words[leaving.reason].zh}，退出选举。`),
@@ -112,7 +143,7 @@ const report: Write = (story) => {
     `选举结果：${seatsIn(story, courseIn(story))
       .map(({ role, name }) => `${role}${name}`)
       .join('，')}。`,
-    '当选的委员报请备案，书记、副书记报请批准。',
+    `${[...(has('MEMBER') ? ['当选的委员报请备案'] : []), ...(leaders === '' ? [] : [`${leaders}报请批准`])].join('，')}。`,
   ]
   return { title: `关于${matterOf(story)}结果的报告`, paragraphs }
 }

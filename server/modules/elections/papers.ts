@@ -2,18 +2,18 @@
 import type { Whole } from '#cases'
 import { electedOffices } from '#contract/elections'
 import { findNode } from '#organisations'
-import { body, dayInWords, fileName, finished, fonts, Sheet, small } from '#papers'
+import { body, dayInWords, fileName, finished, fonts, note, Sheet, small } from '#papers'
 import { type Context, DomainError, type Sentence } from '#platform'
 import { stateOf } from '#procedures'
 import { type Round, roundsAhead } from '#rules'
 import { officeOf, writeBallot, writeCount, writeEmptySheet } from './ballots.ts'
 import { courseIn, kindOfStep, requestOf, saidLast, sheetsIn, upTo } from './history.ts'
-import { letters } from './letters.ts'
+import { letters, methodOf } from './letters.ts'
 import { organisationOf } from './people.ts'
 import { newTermOf } from './seat.ts'
 
 interface Paper {
-  /** The id of the entry that gave it, or `ballot.MEMBER`, `sheet.MEMBER`. */
+  /** The id of the entry that gave it, or `method.<id>`, `ballot.MEMBER`, `sheet.MEMBER`. */
   paper: string
   words: Sentence
   /** Reads what else it says. @returns what writes it */
@@ -45,7 +45,7 @@ function letterOf(whole: Whole, { id, step, on, nodeId, answers }: Whole['rows']
   const { zh, en, write, isReply } = letter
   const read = async (ctx: Context) => {
     const [then, { whose }] = [upTo(whole, id), requestOf(whole)]
-    const { title, paragraphs } = write(then, await newTermOf(ctx, await organisationOf(ctx, whole), then))
+    const { title, paragraphs, sums = [] } = write(then, await newTermOf(ctx, await organisationOf(ctx, whole), then))
     // It may have been decided further up than it was sent.
     const decided = whole.rows.slice(then.rows.length - 1).find(({ side }) => side === 'superior')?.nodeId
     const superior = (await findNode(ctx, (isReply ? nodeId : decided) ?? whole.offices.get('superior')?.id ?? id))?.name ?? ''
@@ -58,10 +58,21 @@ function letterOf(whole: Whole, { id, step, on, nodeId, answers }: Whole['rows']
         isReply ? superior : whose,
         `（盖章）${dayInWords((step === 'consent' && saidLast(then, 'consent')?.consent.on) || on)}`,
       )
+      for (const sum of sums) sheet.paragraph(`注：${sum}`, note, 0)
     }
   }
-  return [{ paper: id, words: { zh, en }, read }]
+  return [{ paper: id, words: { zh, en }, read }, ...(step === 'consent' ? [methodAfter(upTo(whole, id), id)] : [])]
 }
+
+const methodAfter = (then: Whole, entryId: string): Paper => ({
+  paper: `method.${entryId}`,
+  words: { zh: '选举办法', en: 'Method of the election' },
+  read: () => (sheet) => {
+    sheet.title(requestOf(then).whose, '选举办法')
+    sheet.centred('（草案，提请会议通过）', small)
+    for (const text of methodOf(then)) sheet.paragraph(text)
+  },
+})
 
 /** What is to be printed now, then the file, the newest first. */
 export function papersOf(whole: Whole): Paper[] {

@@ -41,11 +41,7 @@ const byHand: Sentence = {
   en: 'Who came was entered by hand; the platform has no meeting of that day.',
 }
 
-export async function presentElection(
-  ctx: Context,
-  whole: Whole,
-  on: string | undefined,
-): Promise<z.output<typeof Election>> {
+export async function presentElection(ctx: Context, whole: Whole, on: string | undefined): Promise<z.output<typeof Election>> {
   const [node, course] = [await organisationOf(ctx, whole), courseIn(whole)]
   const { plan, slate, elected, open, committee, round, sitting } = course
   const asked = on ?? (await usualDay(ctx, node, whole, course))

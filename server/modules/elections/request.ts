@@ -15,7 +15,9 @@ export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
   const today = dayOf(ctx.now)
   const [term, running, { ids }] = await Promise.all([
     findTerm(ctx, node.id, today),
-    ctx.find(sql<{ id: string }>`select id from cases.case where received_by = ${node.id} and closed_on is null and procedure = 'election'`),
+    ctx.find(
+      sql<{ id: string }>`select id from cases.case where received_by = ${node.id} and closed_on is null and procedure = 'election'`,
+    ),
     whyNoElection(node) === undefined ? electableOn(ctx, node, today) : { ids: [] },
   ])
   const seats = term?.seats ?? []

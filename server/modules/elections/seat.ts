@@ -3,7 +3,19 @@ import { type EntryRow, moveByItself, readWhole, type Whole } from '#cases'
 import { isCommittee } from '#contract/roles'
 import { phoneOf } from '#members'
 import { findTerm, getOrganisation, type SeatHeld, seatElected, type TermHeld, termYears } from '#organisations'
-import { accountsOf, addJob, type Context, type Job, type Node, type Projection, type Sentence, type Services, sql, tell, wrong } from '#platform'
+import {
+  accountsOf,
+  addJob,
+  type Context,
+  type Job,
+  type Node,
+  type Projection,
+  type Sentence,
+  type Services,
+  sql,
+  tell,
+  wrong,
+} from '#platform'
 import { type Answers, stateOf } from '#procedures'
 import { addYears, type Course } from '#rules'
 import { courseIn, namesIn, requestOf, saidLast, type Story, whenOf } from './history.ts'

@@ -14,7 +14,8 @@ import {
 } from '../../../server/test/admission.ts'
 import type { Stage } from './stage.ts'
 
-const [name, phone] = ['刀金凤', '19800000027']
+const name = '刀金凤'
+export const phone = '19800000027'
 
 /** Sessions do not last for months, so everybody signs in again. */
 const people = async (stage: Stage): Promise<Admitting> => ({

@@ -17,6 +17,8 @@ interface Cast {
   superior: Person
   /** A full member of the branch, who can sign in or has a telephone on record. */
   memberId: string
+  /** As they tell it to the superior. */
+  phone: string
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
@@ -44,7 +46,7 @@ async function atDesk(stage: Stage, superior: Person, stands: string, step: stri
 }
 
 /** Everybody comes; the first three on the ballot win, and this member is one of them. @returns the new secretary, in that post */
-export async function electionChapter(stage: Stage, { branch, clerk, superior, memberId }: Cast): Promise<Person> {
+export async function electionChapter(stage: Stage, { branch, clerk, superior, memberId, phone: told }: Cast): Promise<Person> {
   const params = { organisationId: branch.id }
   await letTermRunOut(branch, superior)
   await stage.catchUp()
@@ -57,6 +59,7 @@ export async function electionChapter(stage: Stage, { branch, clerk, superior, m
   await phone.getByLabel('打算哪天选举？').fill(stage.today())
   const hasCommittee = (await phone.getByLabel('选几名委员').inputValue()) !== '0'
   if (hasCommittee) await phone.getByLabel('选几名委员').fill('3')
+  for (const deputy of await phone.getByRole('button', { name: '副书记', pressed: true }).all()) await deputy.click()
   await lookAt(phone, 'election-request')
   await press(phone, '向上级报请示')
   await phone.getByRole('heading', { name: '请示待批复' }).waitFor()
@@ -129,6 +132,8 @@ export async function electionChapter(stage: Stage, { branch, clerk, superior, m
   await phone.getByRole('heading', { name: '选举结果待批复' }).waitFor()
   const desk = await atDesk(stage, superior, '选举结果待批复', '批复同意')
   await desk.getByLabel('批复的文号').fill(`党发〔${stage.today().slice(0, 4)}〕12号`)
+  await desk.getByLabel('书记本人说的手机号').fill(told)
+  await lookAt(desk, 'election-reply')
   await press(desk, '批复同意')
   await desk.getByText('已批复，新班子到任').first().waitFor()
 
@@ -148,6 +153,7 @@ export async function electionChapter(stage: Stage, { branch, clerk, superior, m
     '请示的批复',
     '候选人请示',
     '候选人批复',
+    '选举办法',
     ...(hasCommittee ? ['委员计票结果'] : []),
     '书记计票结果',
     '选举结果报告',
