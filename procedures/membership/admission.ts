@@ -203,7 +203,14 @@ export const admission = procedure({
 
     correct: { words: say('更正谈话记录', 'Correct the talk'), from: 'TALKED', ...branch, ...beside, form: 'talk', again: true },
     amend: { words: say('更正日期', 'Correct a day'), from: running, ...branch, ...beside, form: 'correction' },
-    rectify: { words: say('党委更正日期', 'Correct a day, as the committee'), from: running, ...committee, ...beside, form: 'correction' },
+    rectify: {
+      words: say('党委更正日期', 'Correct a day, as the committee'),
+      from: running,
+      ...committee,
+      ...beside,
+      form: 'correction',
+      notWhoDid: [...committee.notWhoDid, 'mentor', 'introduce', 'place', 'swear'],
+    },
     changeMentors: {
       words: say('更换培养联系人', 'Change the mentors'),
       from: ['ACTIVIST', 'PROPOSED'],

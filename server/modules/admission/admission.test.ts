@@ -126,6 +126,7 @@ test('an applicant becomes a full member, sees their own way, and the file is wh
   await goOn(beside, id, 14)
   await take(beside, id, 'spoil', { reason: '写错了姓名' })
   await take(beside, id, 'reissue')
+  expect(await refused(beside, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-01-01' }), 'a notice').toContain('不能比它早')
   // Wednesday: 2, 3, 6, 7 and 8 February are the five working days.
   await take(beside, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-02-01' })
   expect(await printed(beside, id, 'notice')).toContain('2023年2月1日至2023年2月8日')

@@ -1,6 +1,6 @@
 /** What is checked before a step of an admission, and what it does to the record of the person. */
 import { type Consequences, type EntryRow, letLook, type Whole } from '#cases'
-import { changeStanding, enterApplicant, linkAccount, releaseApplicant, rosterOf, setStage } from '#members'
+import { changeStanding, correctStageEnd, enterApplicant, isHereSince, linkAccount, releaseApplicant, rosterOf, setStage } from '#members'
 import { findNode } from '#organisations'
 import { cannot, type Context, DomainError, type Services, sql, wrong } from '#platform'
 import { type Answers, isPerson, membersIn } from '#procedures'
@@ -31,17 +31,22 @@ const opens: Consequences['opens'] = async (ctx, services, { organisation: branc
   const bornOn = person.identityNumber.replace(/^\d{6}(\d{4})(\d\d)(\d\d).*$/, '$1-$2-$3')
   mustBeAdult(bornOn, appliedOn, branch.county, 'body.answers.appliedOn')
   const [ethnicity, education, work] = [said(answers, 'ethnicity'), said(answers, 'education'), said(answers, 'work')]
-  const { memberId, formerUntil } = await enterApplicant(ctx, services, branch, { ...person, bornOn, ethnicity, education, work, branchSince: appliedOn }).catch(
-    (error: unknown) => {
-      if (!(error instanceof DomainError) || error.code !== 'IDENTITY_NUMBER_TAKEN') throw error
-      throw wrong(
-        'IDENTITY_NUMBER_TAKEN',
-        'body.answers.person',
-        '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
-        'This identity number is on record, and a person applies in one branch only. If it is this branch, go on there; otherwise ask the committee to transfer them, with their papers.',
-      )
-    },
-  )
+  const { memberId, formerUntil } = await enterApplicant(ctx, services, branch, {
+    ...person,
+    bornOn,
+    ethnicity,
+    education,
+    work,
+    branchSince: appliedOn,
+  }).catch((error: unknown) => {
+    if (!(error instanceof DomainError) || error.code !== 'IDENTITY_NUMBER_TAKEN') throw error
+    throw wrong(
+      'IDENTITY_NUMBER_TAKEN',
+      'body.answers.person',
+      '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
+      'This identity number is on record, and a person applies in one branch only. If it is this branch, go on there; otherwise ask the committee to transfer them, with their papers.',
+    )
+  })
   mustComeAfter(formerUntil ?? '', appliedOn, 'body.answers.appliedOn')
   return {
     candidate: { memberId, name: person.name.trim() },
@@ -196,7 +201,7 @@ async function brings(ctx: Context, whole: Whole, step: string, answers: Answers
 }
 
 /** What a step does to the record. The membership runs from the meeting, and the full one from the end of the probation, whenever they are approved (trap 5). */
-async function carryOut(ctx: Context, services: Services, whole: Whole, { step }: EntryRow): Promise<void> {
+async function carryOut(ctx: Context, services: Services, whole: Whole, { step, answers }: EntryRow): Promise<void> {
   const { county, number, life } = whole
   const { memberId } = candidateOf(whole)
   const change = (kind: 'ADMITTED' | 'MADE_FULL' | 'DISQUALIFIED', on: string) =>
@@ -208,6 +213,11 @@ async function carryOut(ctx: Context, services: Services, whole: Whole, { step }
     })
   if (step === 'file') await setStage(ctx, county, memberId, 'ACTIVIST', said(life.answers, 'activistOn'))
   if (step === 'confirm') await setStage(ctx, county, memberId, 'DEVELOPMENT_TARGET', said(life.answers, 'targetOn'))
+  const [which, day] = [said(answers, 'which'), said(answers, 'day')]
+  if (which === 'activistOn') await correctStageEnd(ctx, county, memberId, 'APPLICANT', day)
+  if (which === 'targetOn') await correctStageEnd(ctx, county, memberId, 'ACTIVIST', day)
+  // Whoever has moved since is in this branch from their move.
+  if (which === 'appliedOn' && !('formerBranch' in life.answers)) await isHereSince(ctx, county, memberId, whole.organisationId ?? '', day)
   if (step === 'approve') {
     await linkAccount(ctx, county, memberId)
     await change('ADMITTED', said(life.answers, 'admittedOn'))

@@ -444,6 +444,8 @@ describe('bad luck', () => {
       ['委员', d, 'ELECTED'],
       ['委员', g, 'ELECTED'],
     ])
+    const third = await begin(branch, 0, { what: 'BY_ELECTION', deputy: true })
+    expect(await refused(third, 'nominate', slate([], [])), 'an election of nobody').toContain('请提名副书记候选人')
   })
 
   test('whoever is a candidate approves nothing, and a void election begins again', async () => {

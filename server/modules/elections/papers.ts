@@ -58,6 +58,7 @@ function letterOf(whole: Whole, { id, step, on, nodeId, answers }: Whole['rows']
         isReply ? superior : whose,
         `（盖章）${dayInWords((step === 'consent' && saidLast(then, 'consent')?.consent.on) || on)}`,
       )
+      if (sums.length > 0) sheet.gap(16)
       for (const sum of sums) sheet.paragraph(`注：${sum}`, note, 0)
     }
   }
@@ -70,6 +71,7 @@ const methodAfter = (then: Whole, entryId: string): Paper => ({
   read: () => (sheet) => {
     sheet.title(requestOf(then).whose, '选举办法')
     sheet.centred('（草案，提请会议通过）', small)
+    sheet.gap(8)
     for (const text of methodOf(then)) sheet.paragraph(text)
   },
 })

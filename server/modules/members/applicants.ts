@@ -56,6 +56,14 @@ export async function enterApplicant(ctx: Context, services: Services, branch: N
   return { memberId, formerUntil: former?.endedOn ?? null }
 }
 
+/** The day on which they left this stage was written down wrongly; a year that is not locked counts them by the right one. */
+export const correctStageEnd = (ctx: Context, county: string, memberId: string, stage: string, until: string): Promise<unknown> =>
+  ctx.query(sql`
+    update members.member set earlier_stages = (
+      select coalesce(jsonb_agg(case when was ->> 'stage' = ${stage} then was || jsonb_build_object('until', ${until}::text) else was end order by n), '[]')
+      from jsonb_array_elements(earlier_stages) with ordinality s(was, n))
+    where county = ${county} and id = ${memberId}`)
+
 /** Whoever leaves before becoming a member leaves the file, and their numbers with them: they may apply again, in any branch. */
 export async function releaseApplicant(ctx: Context, { secrets }: Services, county: string, memberId: string): Promise<void> {
   const { identitySealed, identityHash } = sealPersonal(secrets, memberId, null)

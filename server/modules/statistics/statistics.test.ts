@@ -10,7 +10,7 @@ import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#h
 import { changeStanding, type Decision } from '#members'
 import { doPortion, setClock, sql } from '#platform'
 import { ageVectors, yearVectors } from '#rules/vectors'
-import { apply, goOn } from '../../test/admission.ts'
+import { apply, goOn, takeAdmissionStep } from '../../test/admission.ts'
 import { agreed } from '../../test/agreed.ts'
 import { memberBody } from '../../test/membership.ts'
 import { readPdf } from '../../test/pdf.ts'
@@ -160,6 +160,9 @@ test('who wants to join is counted at the stage of 31 December, by the days on t
   const staged = (year: number) => Promise.all(['APPLICANT', 'ACTIVIST'].map((stage) => names('申请', year, `stage.${stage}`)))
   expect(await staged(2024)).toEqual([['按材料的'], []])
   expect((await staged(2025)).map((some) => some.toSorted())).toEqual([['手改的'], ['去世的', '按材料的']])
+  for (const [which, day] of Object.entries({ appliedOn: '2023-12-20', talkedOn: '2024-01-10', activistOn: '2024-07-01' }))
+    await takeAdmissionStep(hands, id, 'rectify', { which, day, reason: '年份抄错了' })
+  expect([await staged(2023), await staged(2024)].flat(), 'as corrected').toEqual([['按材料的'], [], [], ['按材料的']])
 })
 
 test('a locked year never changes; what is written down later is reported late in the next', async () => {
