@@ -78,7 +78,7 @@ test('the document asks for the post: the security administrator has one button,
   // Who gives posts is the security administrator, whoever else may agree to things.
   expect((await department.call(listAgreements)).others).toEqual([])
   const [waits] = (await guard.call(listAgreements)).others
-  expect(waits?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时结束。$/)
+  expect(waits?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时结束。.*向本人核对。$/)
   expect(await secretaries()).toEqual(['项敏雪'])
 
   await guard.call(decideAgreement, { params: { agreementId: waits?.id ?? '' }, body: { agreed: true } })
