@@ -3,7 +3,17 @@ import type { z } from 'zod'
 import type { DuesAccount, DuesAssessment } from '#contract/dues'
 import { nameOf } from '#organisations'
 import { type Context, type Node, type RawBuilder, type Secrets, sql, wrong } from '#platform'
-import { dayOf, type DuesMonth, duesMonths, lastMonthAhead, type MonthPart, monthsInWords, paidThrough, type When } from '#rules'
+import {
+  dayOf,
+  type DuesMonth,
+  duesMonths,
+  lastMonthAhead,
+  monthAfter,
+  type MonthPart,
+  monthsInWords,
+  paidThrough,
+  type When,
+} from '#rules'
 import { listEntries } from './entries.ts'
 
 type Assessment = z.output<typeof DuesAssessment>
@@ -109,11 +119,14 @@ export const findAccount = async (ctx: Context, memberId: string | null): Promis
   (await readAccounts(ctx, sql`m.id = ${memberId}`))[0]
 
 /**
- * 党费交至: the last month, `YYYY-MM`, up to which nothing is open. Null where the dues are kept on paper, no month is paid yet, or the caller may not
- * see the member.
+ * 党费交至: the last month, `YYYY-MM`, up to which nothing is open. While no month is paid, it is the one before the first that is due here. Null where
+ * the dues are kept on paper, or the caller may not see the member.
  */
-export const paidUntil = async (ctx: Context, county: string, memberId: string): Promise<string | null> =>
-  (await readAccounts(ctx, sql`m.county = ${county} and m.id = ${memberId}`))[0]?.paidUntil ?? null
+export async function paidUntil(ctx: Context, county: string, memberId: string): Promise<string | null> {
+  const [account] = await readAccounts(ctx, sql`m.county = ${county} and m.id = ${memberId}`)
+  const first = account?.months.find(({ month, due }) => due > 0 && month <= thisMonth(ctx))
+  return account?.paidUntil ?? (first === undefined ? null : monthAfter(first.month, -1))
+}
 
 /** Whoever else writes for one of these members waits until this transaction has ended, in whichever branch. */
 export const holdAccounts = (ctx: Context, memberIds: readonly string[]): Promise<unknown> =>

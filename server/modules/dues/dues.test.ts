@@ -20,7 +20,6 @@ import { assess, assessAsProposed, bookOf, collect, nameClerks, relieve, remit, 
 import { registerMembers } from '../../test/membership.ts'
 import { readPdf } from '../../test/pdf.ts'
 import { type Planted, smallTree } from '../../test/tree.ts'
-import { paidUntil } from './index.ts'
 import { signForTest } from './providers.ts'
 
 const below = (name: string, kind: Planted['kind'] = 'BRANCH'): Planted => ({ name, kind, above: '甲镇党委', county: '532530' })
@@ -115,7 +114,7 @@ describe('what was worked out by hand stands on the receipt', () => {
         if (wage === undefined) await collect(clerk, branch, [memberId], { until: month, reason: '支部同意' })
         else await assess(clerk, branch, memberId, { from: month, fen: fen(wage), reason: '调资' })
       }
-      const before = await home.inside((ctx) => paidUntil(ctx, branch.county, memberId))
+      const { paidUntil: before } = await clerk.call(contract.getAccount, { params: { ...at, memberId } })
       const body = { items: await ticked(clerk, branch, [memberId], until) }
       const isLate = ((await clerk.ask(contract.putCollection, { params: batch(), body })).body as { code?: string }).code === 'PAID_LATE'
       if (isLate) await collect(clerk, branch, [memberId], { until, reason: '住院' })

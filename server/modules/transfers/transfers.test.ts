@@ -238,7 +238,7 @@ describe('inside the province', () => {
     const [member, village] = [await somebody('杨交清'), node('甲村党支部')]
     await nameClerks(branch.who, village)
     await assess(branch.who, village, member.memberId, { fen: 300_000 })
-    await collect(branch.who, village, [member.memberId])
+    // Nothing is paid yet, and the book knows it: nobody is asked, so no letter says “this month”.
     const caseId = await openAt(branch, 'transfer', { member, ...drive.destination(node('乙镇党委')), cause: 'HOME' })
     expect(await stateOf(caseId)).toBe('APPROVING')
     await collect(branch.who, village, [member.memberId], { until: '2026-11' })
