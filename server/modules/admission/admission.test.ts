@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import * as contract from '#contract/admission'
 import { getCase, openCase, revealCase, takeStep } from '#contract/cases'
-import { getMember, putMember, transferMember } from '#contract/members'
+import { getMember, putMember, putStanding, revealIdentity, transferMember } from '#contract/members'
 import type { BodyIn } from '#contract/operation'
 import { putChange } from '#contract/organisations'
 import { getPaper } from '#contract/papers'
@@ -15,6 +15,7 @@ import { amendGathering } from '#contract/record'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse } from '#house'
 import { changeStanding } from '#members'
+import { sql } from '#platform'
 import { addDays, addMonths, dated, dayOf } from '#rules'
 import { admissionDays, admissionVotes } from '#rules/vectors'
 import {
@@ -298,12 +299,19 @@ test('whoever was disqualified applies again, elsewhere too and not before that 
     (await beside.secretary.refusal(openCase, opening(beside, ...said))).code
   expect(await refusal('岩去世', today, dead.identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
   expect(await refusal('岩冒名', today, identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
+  const looks = () => place.inside((ctx) => ctx.query(sql`select from platform.audit where subject_id = ${memberId} and row_count = 0`))
+  const { length } = await looks()
   expect(await refusal('岩再来', addDays(today, -1), identityNumber)).toBe('DATES_DISAGREE')
+  expect(await looks(), 'whoever learns of it is on record').toHaveLength(length + 1)
   expect((await apply(beside, '岩再来', today, identityNumber, phone)).facts).toMatchObject([
     { words: { zh: '曾有党籍，至' }, value: today },
   ])
   expect(await recordOf(at, memberId), 'the past stays').toMatchObject({ stage: 'FORMER', joinedOn: '2023-01-10' })
   expect(await own.call(contract.getMyAdmission)).toMatchObject({ organisationName: '乙村党支部' })
+  const params = { organisationId: at.branch.id, memberId }
+  expect(await at.secretary.call(revealIdentity, { params, purpose: '核对档案材料' })).toMatchObject({ identityNumber })
+  const back = { params, body: { stage: 'PROBATIONARY', membership: 'NORMAL', reason: '录错了' } } as const
+  expect((await at.secretary.refusal(putStanding, back)).detail, 'one person is not on file twice').toContain('重新申请')
 })
 
 test('a day is corrected with its reason, by the committee once it has relied on it, and never so that a later step was too early', async () => {

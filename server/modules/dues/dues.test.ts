@@ -327,6 +327,11 @@ test('a branch that is merged hands over its book and its open months; with mone
   await collect(from.clerk, from.branch, [from.one], { until: '2026-05' })
   const decide = (change: BodyIn<typeof putChange>['change']) => reorganise(from.branch, change)
   await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
+  // An opening balance that is invented, used and taken back empties the book, and nothing was remitted.
+  const { id: entryId } = await writeEntry(from.clerk, from.branch, { kind: 'CARRIED', fen: 1500, note: '编的' })
+  await writeEntry(from.clerk, from.branch, { kind: 'USED', use: 'TRAINING', fen: 1500, note: '用了' })
+  await writeEntry(from.clerk, from.branch, { kind: 'REVERSAL', entryId, note: '记错' })
+  await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
   // A temporary branch has no book that could take it.
   await expect(decide({ kind: 'MERGE', into: home.node('临时党支部').id })).rejects.toThrow('临时党支部')
   await decide({ kind: 'MERGE', into: into.branch.id })

@@ -1,7 +1,8 @@
 /** A book follows its organisation: to another superior, and into the one it is merged with, which remits what was left. */
 import { findNode, followMove, type OpenWork } from '#organisations'
 import { type Context, DomainError, type Node, type Projection, sql } from '#platform'
-import { figuresOf, listRemittances } from './entries.ts'
+import { collects } from './clerks.ts'
+import { listRemittances, moneyOf } from './entries.ts'
 
 export const followBooks: Projection = {
   name: 'dues.followBooks',
@@ -43,14 +44,15 @@ export async function holdLiving(ctx: Context, { id }: { id: string }): Promise<
 }
 
 /**
- * An organisation that is dissolved has no successor, so its book is empty first, and nothing is on its way. No amount is said: whoever dissolves it is
+ * An organisation that is dissolved has no successor, so its book is empty first, nothing is left to remit, and nothing is on its way. No amount is said: whoever dissolves it is
  * not its clerk.
  */
 export async function moneyLeft(ctx: Context, { id }: { id: string }, isMerged: boolean): Promise<OpenWork> {
   await ctx.query(sql`select pg_advisory_xact_lock(${lifeOf(id)})`)
   if (isMerged) return { effects: [], blockers: [] }
-  const [{ closing }, sent] = await Promise.all([
-    figuresOf(ctx, id),
+  const node = await findNode(ctx, id)
+  const [{ balance, toRemit }, sent] = await Promise.all([
+    moneyOf(ctx, id, node !== undefined && collects(node)),
     listRemittances(ctx, sql`(e.organisation_id = ${id} or e.other_id = ${id})`),
   ])
   const held = { zh: '党费账上还有结余，请先上缴或按规定用完。', en: 'Its dues book still holds money; have it remitted or used first.' }
@@ -59,5 +61,5 @@ export async function moneyLeft(ctx: Context, { id }: { id: string }, isMerged: 
     zh: `还有交给${to}的党费没有核对，请他们先核对。`,
     en: `Dues sent to ${to} are not checked yet; have them checked there first.`,
   }))
-  return { effects: [], blockers: [...(closing > 0 ? [held] : []), ...waiting] }
+  return { effects: [], blockers: [...(balance > 0 || toRemit > 0 ? [held] : []), ...waiting] }
 }

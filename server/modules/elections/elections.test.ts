@@ -527,6 +527,7 @@ test('no post goes to a number that one person alone has chosen', async () => {
   await meet(election)
   await count(election, { [winner]: 3 })
   await act(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
+  expect(JSON.stringify((await viewOf(election)).advice), 'of any seat').toContain('岩组织登录用的手机号198****0074')
   expect(await refused(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
   await agreed(town.person, () => renumber(branch, 0, secretaryPhone, 2))
   expect((await intruder.ask(listMyTasks)).status, 'he does not stay signed in').toBe(401)

@@ -10,7 +10,7 @@ import { courseIn, namesIn, requestOf, saidAll, saidLast, sheetsIn, whenOf } fro
 import { papersOf } from './papers.ts'
 import { dayIn, organisationOf, plannedDay } from './people.ts'
 import { adviceOn } from './request.ts'
-import { toAskFor } from './seat.ts'
+import { toAskFor, toBewareOf } from './seat.ts'
 import { obstaclesOf } from './steps.ts'
 
 /** For those who may read its case. @throws DomainError NOT_FOUND, WRONG_STATE, ENDED */
@@ -50,7 +50,10 @@ export async function presentElection(ctx: Context, whole: Whole, on: string | u
   const nominated = saidLast(whole, 'nominate')?.noted
   return {
     organisation: requestOf(whole).whose,
-    advice: stateOf(whole.life) === 'REPORTED' ? toAskFor(node, whole) : adviceOn(requestOf(whole), whenOf(whole)),
+    advice:
+      stateOf(whole.life) === 'REPORTED'
+        ? [...toAskFor(node, whole), ...(await toBewareOf(ctx, whole))]
+        : adviceOn(requestOf(whole), whenOf(whole)),
     names: { ...names, ...namesIn(whole) },
     nomination: nominated === undefined ? null : { candidates: nominated.candidates, exclusions: nominated.exclusions },
     consented: saidLast(whole, 'consent')?.consent.excluded ?? [],

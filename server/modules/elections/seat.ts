@@ -1,7 +1,7 @@
 /** What the superior's answer does: the term, its seats and the posts on the platform, in the transaction of the reply. */
 import { type EntryRow, moveByItself, readWhole, type Whole } from '#cases'
 import { isCommittee } from '#contract/roles'
-import { phoneOf } from '#members'
+import { listRenumbered, phoneOf } from '#members'
 import { findTerm, getOrganisation, type SeatHeld, seatElected, type TermHeld, termYears } from '#organisations'
 import {
   accountsOf,
@@ -46,6 +46,15 @@ export const toAskFor = (node: Node, whole: Whole): Sentence[] =>
       zh: `请向${name}本人问手机号，批复时填上，岗位就给这个号码；不要照抄名册。不填，岗位以后由安全管理员授予。`,
       en: `Ask ${name} in person for their number, not the roster, and give it with the reply: the post goes to it. Without it, the security administrator gives the post later.`,
     }))
+
+/** Every seat confirms records, with a post or without: whoever replies is told of numbers that one person alone has changed. */
+export async function toBewareOf(ctx: Context, whole: Whole): Promise<Sentence[]> {
+  const seated = seatsIn(whole, courseIn(whole)).map(({ memberId }) => memberId)
+  return (await listRenumbered(ctx, seated)).map(({ name, phoneMasked }) => ({
+    zh: `${name}登录用的手机号${phoneMasked}由一个人改过，没有人核对。批复前请向本人核对；不对就退回，请支部改正。`,
+    en: `One person alone changed the number with which ${name} signs in, ${phoneMasked}. Ask them before you reply; if it is wrong, send it back to be corrected.`,
+  }))
+}
 
 /**
  * Whose number two people have given: one wrote it into the file, and whoever replies has heard it from the member.

@@ -1,11 +1,12 @@
 /** The record of somebody who wants to join: made from the application, given up when they leave, and joined with their account when they are admitted. */
 import { randomUUID } from 'node:crypto'
 import { MemberInput } from '#contract/members'
-import { type Context, type Node, type Services, sql } from '#platform'
+import { type Context, DomainError, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { belongs } from './affiliation.ts'
 import { checkedIdentity, sealPersonal } from './personal.ts'
-import { write } from './write.ts'
+import { mustBeFreeToGo } from './transfer.ts'
+import { countHit, write } from './write.ts'
 
 interface Applicant {
   name: string
@@ -43,11 +44,16 @@ export async function enterApplicant(ctx: Context, services: Services, branch: N
   })
   const { secrets } = services
   const other = sealPersonal(secrets, randomUUID(), null)
-  const former = await ctx.find(sql<{ id: string; county: string; endedOn: string | null }>`
-    select id, county, ended_on from members.give_up_number(
+  const former = await ctx.find(sql<{ id: string; county: string; organisationId: string; path: string; endedOn: string | null }>`
+    select id, county, organisation_id, path, ended_on from members.give_up_number(
       ${secrets.lookups('identity', checkedIdentity(input.identityNumber))}::bytea[], ${input.name}, ${other.identitySealed}, ${other.identityHash})`)
   await write(ctx, services, branch, memberId, input)
   if (former !== undefined) {
+    await countHit(ctx, secrets, former.county, former.id)
+    // While they may appeal, record and account stay as they are; why is not told.
+    await mustBeFreeToGo(ctx, { ...former, id: former.organisationId, name: '' }, former.id).catch((error: unknown) => {
+      throw error instanceof DomainError ? new DomainError('IDENTITY_NUMBER_TAKEN') : error
+    })
     await ctx.query(sql`update platform.account set subject_id = ${memberId}
       where subject_id = ${former.id} and phone_hash = any(${secrets.lookups('phone', applicant.phone)}::bytea[])`)
     ctx.audit({ operation: 'members.putMember', county: former.county, subjectId: former.id, rows: 1 })

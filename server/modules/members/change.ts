@@ -98,6 +98,7 @@ export async function carryOut(
   checkDates(after, dayOf(ctx.now))
   const branch = await branchOf(ctx, before)
   const [{ county }, { memberId }] = [branch, before]
+  if (!isInFile(before) && (isInFile(after) || hasMembership(after))) await refuseSecondRecord(ctx, county, memberId)
   const person = await findPerson(ctx, services, memberId)
   const gain = gainOf(before, after)
   if (gain < 0) refuseOffices(ctx, branch, person)
@@ -113,6 +114,17 @@ export async function carryOut(
   if (gain !== 0) await settlePosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
   await noteChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
+}
+
+/** One person is on file once. @throws DomainError KIND_NOT_APPLICABLE when they have applied again, with a new record */
+async function refuseSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
+  const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and identity_was is not null`)
+  if (old === undefined) return
+  throw cannot(
+    'KIND_NOT_APPLICABLE',
+    '此人已经重新申请入党。请先终止那次申请，在这份党员信息里重新填上身份证号，再恢复。',
+    'They have applied again. Have that application ended and enter the identity number in this record again; then restore it.',
+  )
 }
 
 /** By how many the members become more. */

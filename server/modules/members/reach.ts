@@ -52,6 +52,12 @@ export async function phoneOf(ctx: Context, secrets: Secrets, memberId: string) 
   return { ...known, phone: phone === null ? null : secrets.open(phone) }
 }
 
+/** Those of these members who sign in with a number that one person alone has put in the place of another. */
+export const listRenumbered = (ctx: Context, memberIds: readonly string[]) =>
+  ctx.query(sql<{ name: string; phoneMasked: string }>`
+    select name, phone_masked from members.member m
+    where m.id = any(${memberIds}::uuid[]) and m.phone_by is not null and m.phone_hash is not null and ${ctx.scope.covers(sql`m.path`)} order by m.pinyin`)
+
 /** Does anybody belong to this branch? */
 export async function hasMembers(ctx: Context, { id, county }: Pick<Node, 'id' | 'county'>): Promise<boolean> {
   const { there } = await ctx.get(sql<{ there: boolean }>`

@@ -95,7 +95,7 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   const { identityNumber: _number, phone: _phone, branchSince: since, ...columns } = content
   const isWayIn = before !== undefined && isOtherPhone && person.accounts.length === 0
   const chosenBy = moving === undefined ? isWayIn && { phoneBy: ctx.account.id } : { phoneBy: null }
-  const member = { ...columns, ...spellPerson(input.name), ...sealed, ...chosenBy, contentHash }
+  const member = { ...columns, ...spellPerson(input.name), ...sealed, identityWas: null, ...chosenBy, contentHash }
   const { county, id: nodeId, path } = branch
   await ctx.query(save('members.member', before, { county, id: memberId }, member, { organisationId: nodeId, path }))
   if (moving !== undefined && input.phone) await moveAccount(ctx, services, moving, input.phone)
@@ -130,6 +130,12 @@ export async function keepOwnPhone(ctx: Context, { secrets }: Services, phone: s
 /** Identity numbers registered elsewhere that one person may run into in a day. */
 const takenADay = 10
 
+/** Whoever tries numbers learns who is or was a member: each hit is counted, and the person sees who looked. @throws DomainError TOO_MANY_ATTEMPTS */
+export async function countHit(ctx: Context, secrets: Services['secrets'], county: string, whose: string | null): Promise<void> {
+  ctx.evenIfRefused((again) => again.audit({ operation: 'members.putMember', county, subjectId: whose, rows: 0 }))
+  await attempt(ctx, 'identity-taken', secrets.passing('account', ctx.account.id), takenADay, 86_400)
+}
+
 /**
  * One identity number, one member, in the whole province: the look-up goes round row-level security through a definer function.
  * The lock keeps two counties from registering the same number at the same moment; the look-up begins after it is held.
@@ -146,9 +152,7 @@ export async function refuseTaken(ctx: Context, { secrets }: Services, branch: N
   ])
   if (taken === null) return
   if (taken === 'ID') throw new DomainError('ID_TAKEN')
-  // Whoever tries numbers learns who is a member: each hit is counted, and the person sees who looked.
-  ctx.evenIfRefused((again) => again.audit({ operation: 'members.putMember', county: county ?? branch.county, subjectId: whose, rows: 0 }))
-  await attempt(ctx, 'identity-taken', who, takenADay, 86_400)
+  await countHit(ctx, secrets, county ?? branch.county, whose)
   const { zh, en } = (await whereTheyAre(ctx, whose)) ?? {
     zh: '这个身份证号已登记在册。请核对号码，或联系上级党组织查找该党员的组织关系。',
     en: 'This identity number is already registered. Check it, or ask the superior organisation to find the member.',

@@ -12,6 +12,7 @@ import { type Node, setClock, sql, transact } from '#platform'
 import type { Answers, Member } from '#procedures'
 import { addDays, dayInWords } from '#rules'
 import { standingVectors } from '#rules/vectors'
+import { application, numberOfApplicant } from '../../test/admission.ts'
 import { agreed } from '../../test/agreed.ts'
 import { foundGroup } from '../../test/group.ts'
 import { memberBody, registerMembers } from '../../test/membership.ts'
@@ -190,7 +191,8 @@ test('whoever becomes a full member votes from the approval on, though their yea
 
 test('a disposition: heard, a time to mend, asked to resign, removed, and overturned on appeal', async () => {
   await on('2035-01-31')
-  const member = await somebody()
+  const identityNumber = numberOfApplicant()
+  const member = await somebody({ identityNumber })
   const own = await place.signIn('MEMBER', branch, member)
   const province = await place.signIn('ORG_DEPARTMENT', '省委', { name: '段永康' })
   const { id } = await secretary.call(
@@ -241,6 +243,11 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
   expect(readPdf(paper.body as Buffer).text).toContain('2036年4月2日以前申诉')
 
   await on('2036-03-01')
+  const forged = {
+    params: { organisationId: branch.id, caseId: randomUUID() },
+    body: application(member.name, '2036-03-01', identityNumber),
+  }
+  expect((await secretary.refusal(cases.openCase, forged)).code, 'no application takes the appeal away').toBe('IDENTITY_NUMBER_TAKEN')
   await say('appeal', { appeal: '我请过假' })
   await department.refusal(cases.takeStep, await stepIn(department, county, id, 'uphold', { reason: '无误' }))
   await takeIn(await province.elsewhere(place.house), place.node('省委'), id, 'overturn', { reason: '确有请假' })
