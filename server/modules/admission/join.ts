@@ -41,7 +41,8 @@ function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string,
 }
 
 /** Stage and days take the place of steps that the committee would have taken. @throws DomainError AGREEMENT_NEEDED */
-async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, id: string, body: Body, file: OnFile, past: Answers) {
+async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, id: string, body: Body, file: OnFile) {
+  const past = pastOf(file, body, branch.county, dayOf(ctx.now))
   const days = Object.entries(defined.forms['joined'] ?? {}).filter(([key]) => said(past, key) !== '')
   const told = (language: 'zh' | 'en') => [
     stages.words[file.stage as 'ACTIVIST'][language],
@@ -81,6 +82,7 @@ export async function join(ctx: Context, services: Services, branch: Node, id: s
     )
   if (ctx.account.subjectId === memberId)
     throw cannot('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
+  if (file.stage !== 'APPLICANT') await mustBeConfirmed(ctx, services, branch, id, body, file)
   await goOn(ctx, services, branch, id, file, body, ctx.account)
   ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
 }
@@ -99,7 +101,6 @@ export async function goOn(
   const today = dayOf(ctx.now)
   const past = pastOf(file, body, branch.county, today)
   const isApplicant = file.stage === 'APPLICANT'
-  if (!isApplicant) await mustBeConfirmed(ctx, services, branch, id, body, file, past)
   const answers = { candidate: { memberId, name: file.name }, ...(isApplicant && past) }
   const opening = { step: 'open', side: 'branch', nodeId: branch.id, accountId: by.id, byName: by.name, answers }
   const joining = { step: 'join', side: 'machine', nodeId: null, accountId: null, byName: null, answers: { ...past, joinedAs: file.stage } }
