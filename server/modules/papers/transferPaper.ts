@@ -53,7 +53,7 @@ function writeLetter(sheet: Sheet, whole: Case, entry: Entry, guide: Guide): voi
   ]
   const paid = dayInWords(of('duesUntil')).replace(/\d+日$/, '')
   sheet.paragraph(
-    `${who.filter(Boolean).join('，')}，身份证号${of('identity')}（请核对本人身份证），由${of('fromBranch')}去你处，请转接组织关系。该同志党费已交至${paid}。本年度民主评议${chosen('review')}${chosen('grade') && `；${of('gradeYear')}年度评为${chosen('grade')}`}。`,
+    `${who.filter(Boolean).join('，')}，身份证号前六位${of('identity').slice(0, 6)}、末位${of('identity').slice(-1)}（请核对本人身份证），由${of('fromBranch')}去你处，请转接组织关系。该同志党费已交至${paid}。本年度民主评议${chosen('review')}${chosen('grade') && `；${of('gradeYear')}年度评为${chosen('grade')}`}。`,
     text,
   )
   sheet.paragraph(`有效期${of('days')}天，至${dayInWords(of('validUntil'))}。`, text)
