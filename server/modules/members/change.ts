@@ -118,7 +118,7 @@ export async function carryOut(
 
 /** One person is on file once. @throws DomainError KIND_NOT_APPLICABLE when they have applied again, with a new record */
 async function refuseSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
-  const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and identity_was is not null`)
+  const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and former_sealed is not null`)
   if (old === undefined) return
   throw cannot(
     'KIND_NOT_APPLICABLE',

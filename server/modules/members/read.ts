@@ -58,7 +58,7 @@ export async function findExactly(
 /** The full numbers, still sealed. The purpose is in the audit row. @param operation as it stands there @throws DomainError NOT_FOUND */
 export async function sealedOf(ctx: Context, node: Node, memberId: string, operation: string) {
   const { county, ...sealed } = await ctx.get(sql<{ county: string; identity: Buffer; phone: Buffer | null }>`
-    select county, coalesce(identity_was, identity_sealed) as identity, phone_sealed as phone from members.member m
+    select county, coalesce(former_sealed, identity_sealed) as identity, phone_sealed as phone from members.member m
     where m.id = ${memberId} and ${new Scope(node.path).covers(sql`m.path`)}`)
   ctx.audit({ operation, county, subjectId: memberId, rows: 1 })
   return sealed

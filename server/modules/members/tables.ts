@@ -9,7 +9,7 @@ export const tables: Placement[] = [
     values: { gender: genders, stage: stages, membership: memberships, contact: contacts, mobility: mobilities },
     sealed: [
       { column: 'identity_sealed', hash: { column: 'identity_hash', kind: 'identity' } },
-      { column: 'identity_was' },
+      { column: 'former_sealed' },
       { column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } },
     ],
   },

@@ -95,7 +95,7 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
   const { identityNumber: _number, phone: _phone, branchSince: since, ...columns } = content
   const isWayIn = before !== undefined && isOtherPhone && person.accounts.length === 0
   const chosenBy = moving === undefined ? isWayIn && { phoneBy: ctx.account.id } : { phoneBy: null }
-  const member = { ...columns, ...spellPerson(input.name), ...sealed, identityWas: null, ...chosenBy, contentHash }
+  const member = { ...columns, ...spellPerson(input.name), ...sealed, formerSealed: null, ...chosenBy, contentHash }
   const { county, id: nodeId, path } = branch
   await ctx.query(save('members.member', before, { county, id: memberId }, member, { organisationId: nodeId, path }))
   if (moving !== undefined && input.phone) await moveAccount(ctx, services, moving, input.phone)

@@ -56,7 +56,8 @@ afterAll(() => home.close())
 
 async function planThemeDay(called = '主题党日；护林, 巡山') {
   const params = { organisationId: branch.id, gatheringId: randomUUID() }
-  const plannedStart = new Date(Date.now() + 5 * 86_400_000).toISOString()
+  // In the last days of December too it is of this year.
+  const plannedStart = new Date(Math.min(Date.now() + 5 * 86_400_000, Date.parse(`${year}-12-31T23:59:00+08:00`))).toISOString()
   await recorder.call(meetings.putGathering, {
     params,
     body: {

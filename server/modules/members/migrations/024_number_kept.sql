@@ -1,11 +1,11 @@
-alter table members.member add column identity_was bytea;
-comment on column members.member.identity_was is 'The sealed identity number of a former member who has applied again. It is read in the archive, and finds nobody.';
+alter table members.member add column former_sealed bytea;
+comment on column members.member.former_sealed is 'The sealed identity number of a former member who has applied again. It is read in the archive, and finds nobody.';
 
 drop function members.give_up_number;
 create function members.give_up_number(hashes bytea[], called text, other_sealed bytea, other_hash bytea)
 returns table (id uuid, county text, organisation_id uuid, path text, ended_on date)
 language sql security definer set search_path = pg_catalog as $$
-  update members.member m set identity_was = m.identity_sealed, identity_sealed = other_sealed, identity_hash = other_hash,
+  update members.member m set former_sealed = m.identity_sealed, identity_sealed = other_sealed, identity_hash = other_hash,
     content_hash = '', version = m.version + 1
   from members.member f left join lateral (
     select c.kind, c.on_day from members.change c where c.county = f.county and c.member_id = f.id order by c.place desc limit 1) last on true
