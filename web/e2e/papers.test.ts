@@ -119,7 +119,7 @@ test('a head fills the empty sheet with past cases, mends the row that comes bac
   await page.getByText('已导入 1 件').waitFor()
   await page.goto(`${faces.url}/console/cases?q=jp-2`)
   await page.getByRole('row', { name: /盘<老二>/ }).click()
-  await page.getByText('从表格导入，不是在本平台办理的').waitFor()
+  await page.getByText('从表格导入，不是在本平台办理的').first().waitFor()
   await looked(page, 'past-case')
   await page.goto(`${faces.url}/console/past`)
   await page.getByRole('button', { name: '撤销导入' }).first().click()
