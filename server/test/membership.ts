@@ -13,7 +13,8 @@ let made = 0
 
 /** A number with the right check digit (GB 11643-1999, MOD 11-2), another one at each call. */
 function identityNumber(): string {
-  made += 1
+  // The 300th would be 530000190001010010, which tests register by hand.
+  made += made === 299 ? 2 : 1
   const day = new Date(Date.UTC(1900, 0, 1 + (made % 300))).toISOString().slice(0, 10).replaceAll('-', '')
   const digits = `530000${day}${String(Math.floor(made / 300)).padStart(3, '0')}`
   const sum = weights.reduce((total, weight, i) => total + weight * Number(digits[i]), 0)
