@@ -7,7 +7,7 @@ import { cannot, type Context, type Node, type Sentence, wrong } from '#platform
 import { type Answers, stateOf } from '#procedures'
 import {
   type Course,
-  dayInWords,
+  dated,
   dayOf,
   electionTiming,
   judgeCount,
@@ -86,7 +86,7 @@ function refuseDay({ ctx, whole }: At, on: string): void {
   const first = [saidLast(whole, 'consent')?.consent.on ?? '', ...courseIn(whole).elected.map((one) => one.on)].toSorted().at(-1) ?? ''
   if (on > dayOf(ctx.now))
     throw amiss('sitting.on', say('这一天还没有到，请在开会时清点人数。', 'That day has not come: count heads at the meeting.'))
-  const { zh, en } = dayInWords(first, '')
+  const { zh, en } = dated(first)
   if (on < first)
     throw amiss(
       'sitting.on',

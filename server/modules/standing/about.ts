@@ -4,7 +4,7 @@ import { passedSince } from '#meetings'
 import { holdsMembers, listEver, readStanding, type StandingNow } from '#members'
 import { cannot, type Context, DomainError, inTurn, type Node, type Sentence, sql, wrong } from '#platform'
 import { type Answers, isSentence, type Member } from '#procedures'
-import { addMonths, dayInWords, isAgainst, namedIn } from '#rules'
+import { addMonths, dated, isAgainst, namedIn } from '#rules'
 
 export const memberIn = (answers: Answers): Member => answers['member'] as Member
 
@@ -74,7 +74,7 @@ const measures = {
 } satisfies Record<string, (name: string) => [usual: string, words: RegExp]>
 export type Measure = keyof typeof measures
 
-const cited = ({ heldOn, title }: { heldOn: string; title: string }) => `${dayInWords(heldOn, '-').zh}支部党员大会通过“${title}”`
+const cited = ({ heldOn, title }: { heldOn: string; title: string }) => `${dated(heldOn).zh}支部党员大会通过“${title}”`
 
 /**
  * What a confirmed meeting of all members has passed last about them, in a sentence: it is not typed again. Its title names nobody else, and where there is a
@@ -98,9 +98,9 @@ export async function voteOn(
   if (vote !== undefined && !isAgainst(vote.title))
     return {
       zh: `${cited(vote)}：应到会有表决权${vote.eligible}人，实到${vote.present}人，赞成${vote.agree}人`,
-      en: `On ${dayInWords(vote.heldOn, '-').en} the members passed “${vote.title}”: ${vote.eligible} with a vote, ${vote.present} present, ${vote.agree} in favour`,
+      en: `On ${dated(vote.heldOn).en} the members passed “${vote.title}”: ${vote.eligible} with a vote, ${vote.present} present, ${vote.agree} in favour`,
     }
-  const day = dayInWords(since, '-')
+  const day = dated(since)
   throw cannot(
     'WRONG_STATE',
     `${day.zh}以来，还没有已确认的党员大会通过这件事。请在会议记录里记一项决议，一人一项，标题写“${usual}”，确认记录后再来。`,

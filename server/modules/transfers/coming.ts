@@ -4,7 +4,7 @@ import { type Consequences, transfersMembers } from '#cases'
 import { atBranch, refuseTaken, transferIn } from '#members'
 import { type Context, hashOf, inTurn, type Node, type Services, sql, wrong } from '#platform'
 import { type Answers, type Person, stateOf } from '#procedures'
-import { dayInWords, dayOf, endOfMonth, letterValidity, receiptBy } from '#rules'
+import { dated, dayOf, endOfMonth, letterValidity, receiptBy } from '#rules'
 
 import { awaitedAt, keepRow, mustBeCommittee, refuseExpired, textOf } from './row.ts'
 
@@ -27,7 +27,7 @@ export async function readLetter(ctx: Context, services: Services, committee: No
   const { identityNumber } = personIn(said)
   const { day } = letterValidity({ issuedOn: textOf(said, 'issuedOn'), from: committee.county, to: null, wanted: Number(said['days']) })
   if (day < dayOf(ctx.now)) {
-    const { zh, en } = dayInWords(day, '')
+    const { zh, en } = dated(day)
     throw wrong(
       'WRONG_STATE',
       'body.answers.issuedOn',

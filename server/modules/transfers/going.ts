@@ -6,7 +6,7 @@ import { findNode, getOrganisation, whoElse } from '#organisations'
 import { cannot, type Context, inTurn, type Node, type Services, sql, tell, wrong } from '#platform'
 import type { Answers } from '#procedures'
 import { lastReviewOf } from '#reviews'
-import { addMonths, dayInWords, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
+import { addMonths, dated, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
 import { awaitedAt, chosenOf, keepRow, memberIdOf, ownerOf, refuseExpired, textOf } from './row.ts'
 
 interface Standing {
@@ -104,7 +104,7 @@ async function letterFor(ctx: Context, whole: Whole): Promise<Answers> {
 function refuseBeforeLetter(whole: Whole, receivedOn: string): void {
   const first = issuesOf(whole)[0]?.on ?? ''
   if (receivedOn >= first) return
-  const { zh, en } = dayInWords(first, '')
+  const { zh, en } = dated(first)
   throw wrong(
     'DATES_DISAGREE',
     'body.answers.receivedOn',

@@ -8,7 +8,7 @@ import { listSettled } from '#floating'
 import { findNode } from '#organisations'
 import { type Context, sql, type Task } from '#platform'
 import { findProcedure } from '#procedures/definitions'
-import { cite, dayInWords } from '#rules'
+import { cite, dated } from '#rules'
 
 type Proposal = ReturnsOf<typeof listProposals>['items'][number] & { since: string; isTalkedOver: boolean }
 
@@ -24,7 +24,7 @@ export async function proposalsFor(ctx: Context): Promise<Proposal[]> {
   for (const { memberId, name, homeId, hostId, areaCode, cameOn, since, isTalkedOver } of settled) {
     const there = going.some((one) => one.memberId === memberId) ? undefined : await destinationOf(ctx, hostId, areaCode)
     if (there === undefined) continue
-    const [came, source] = [dayInWords(cameOn, ''), cite('FLOW-TRANSFER')]
+    const [came, source] = [dated(cameOn), cite('FLOW-TRANSFER')]
     const answers = { member: { memberId, name }, ...there.answers, cause: 'SETTLED' }
     proposals.push({
       memberId,

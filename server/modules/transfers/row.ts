@@ -3,7 +3,7 @@ import { transfersMembers, type Whole } from '#cases'
 import { findNode } from '#organisations'
 import { cannot, type Context, DomainError, type Node, put } from '#platform'
 import { type Answers, dueHere, isChosen, isMember, remindDaysOf, stateOf } from '#procedures'
-import { addDays, dayInWords, dayOf } from '#rules'
+import { addDays, dated, dayOf } from '#rules'
 
 /** A text or a day; empty where nothing was answered. */
 export const textOf = (answers: Answers, key: string): string => (typeof answers[key] === 'string' ? answers[key] : '')
@@ -57,7 +57,7 @@ export async function keepRow(ctx: Context, whole: Whole, letterHash: Buffer | n
 export function refuseExpired(ctx: Context, { life }: Whole): void {
   const until = textOf(life.answers, 'validUntil')
   if (until >= dayOf(ctx.now)) return
-  const { zh, en } = dayInWords(until, '')
+  const { zh, en } = dated(until)
   throw cannot(
     'WRONG_STATE',
     `介绍信有效期到${zh}，已经过期，请转出党委重开。`,
