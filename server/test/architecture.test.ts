@@ -18,7 +18,7 @@ const order = modules.map((m) => m.name)
 function partOf(path: string): string {
   const [top = '', second = '', third = ''] = path.split('/')
   if (top !== 'server') return top
-  if (second === 'platform') return 'platform'
+  if (second === 'platform' || second === 'video') return second
   if (second === 'modules') return `#${third}`
   return 'server'
 }
@@ -36,6 +36,7 @@ function isDoor(path: string, part: string): boolean {
     return ['procedures/index.ts', 'procedures/reports/index.ts', 'procedures/services/index.ts', definitions].includes(path)
   if (part === 'pass') return path === 'pass/index.ts' || path === examplePasses
   if (part === 'witness') return path === 'witness/index.ts'
+  if (part === 'video') return path === 'server/video/index.ts'
   if (part === 'contract') return /^contract\/[a-z]+\.ts$/.test(path)
   if (part === 'platform') return path === 'server/platform/index.ts'
   if (part.startsWith('#')) return path === `server/modules/${part.slice(1)}/index.ts`
@@ -59,7 +60,11 @@ function forbidden(i: Import): string | undefined {
   if (from === to) return undefined
   if (i.to === examplePasses && from !== 'bench' && !isTest(i.from)) return 'its keys are published: for tests and measuring only'
   if (!isDoor(i.to, to)) return `past the door of ${to}`
-  if (isDoor(i.to, to) && ['rules', 'procedures', 'pass', 'witness', 'contract', 'platform'].includes(to) && !i.specifier.startsWith('#'))
+  if (
+    isDoor(i.to, to) &&
+    ['rules', 'procedures', 'pass', 'witness', 'video', 'contract', 'platform'].includes(to) &&
+    !i.specifier.startsWith('#')
+  )
     return `the door of ${to} has a name with #`
   return wrongDirection(i, from, to)
 }
@@ -72,11 +77,12 @@ function wrongDirection(i: Import, from: string, to: string): string | undefined
       ? undefined
       : 'procedures import the rules and the names of roles, matters, national codes and ratings only'
   if (from === 'contract') return to === 'rules' || to === 'pass' ? undefined : 'the contract imports neither server nor web'
+  if (from === 'video') return i.specifier === '#contract/video' || isTest(i.from) ? undefined : 'video knows only what it says to pages'
   if (from === 'platform') {
     if (isTest(i.from)) return undefined
-    return ['#contract/operation', '#contract/roles', '#contract/characters', '#witness'].includes(i.specifier)
+    return ['#contract/operation', '#contract/roles', '#contract/characters', '#witness', '#video'].includes(i.specifier)
       ? undefined
-      : 'the platform knows only the shape of operations and roles, what a character is, and the witness'
+      : 'the platform knows only the shape of operations and roles, what a character is, the witness and video'
   }
   if (from === 'web') {
     if (i.to === definitions && !isTest(i.from)) return 'the phone is told how things are done, it brings no definitions'
@@ -195,9 +201,9 @@ function wordsOf(text: string): string[] {
 
 describe('the platform', () => {
   // Its tests may speak of the field: they try it in the whole house.
-  const everything = filesBelow(home, 'server/platform', new Set(['.ts', '.sql', '.md', '.json', '.html', '.css'])).filter(
-    (path) => !isTest(path),
-  )
+  const everything = ['server/platform', 'server/video']
+    .flatMap((folder) => filesBelow(home, folder, new Set(['.ts', '.sql', '.md', '.json', '.html', '.css'])))
+    .filter((path) => !isTest(path))
 
   test('has not one word of the field, comments included', () => {
     expect(everything.length).toBeGreaterThan(10)

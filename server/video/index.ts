@@ -1,0 +1,2 @@
+/** The door of video rooms (README.md). */
+export type { Grant, OpenRoom, VideoEngine, VideoEvent } from './engine.ts'
