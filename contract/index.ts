@@ -3,6 +3,7 @@ import * as admission from './admission.ts'
 import * as agencies from './agencies.ts'
 import * as agreements from './agreements.ts'
 import * as areas from './areas.ts'
+import * as assessments from './assessments.ts'
 import * as attendance from './attendance.ts'
 import * as audit from './audit.ts'
 import * as ballots from './ballots.ts'
@@ -111,6 +112,7 @@ export const contracts: object[] = [
   national,
   statistics,
   dues,
+  assessments,
   sync,
   packages,
   overview,

@@ -165,6 +165,8 @@ export const roles = {
   },
   /** 办事员: receives, judges and answers cases at a government office, a counter or a station. */
   CASE_OFFICER: { zh: '办事员', en: 'Case officer', may: ['handle:case', 'read:case', 'read:register', 'keep:register'] },
+  /** 考核专家: reads and scores the sessions in which they have a seat, until the assessment is closed. */
+  EXPERT: { zh: '考核专家', en: 'Assessing expert', may: [] },
   /** 系统管理员: runs the machine, reads no domain records. */
   SYSTEM_ADMIN: { zh: '系统管理员', en: 'System administrator', may: ['run:system'] },
   /** 安全管理员: grants and ends posts, reads no domain records. */
@@ -202,7 +204,12 @@ export const reaches = ({ role, node }: { role: Role; node: Place }, place: Plac
     ? place.path.startsWith(node.path) && (isAgency(place) === isAgency(node) || role === 'SECURITY_ADMIN')
     : place.id === node.id || (place.kind === 'GROUP' && place.parentId === node.id)
 
-export type Permission = (typeof roles)[Role]['may'][number] | 'decide:case' | 'erase:case' | 'keep:dues'
+export type Permission =
+  | (typeof roles)[Role]['may'][number]
+  | 'decide:case'
+  | 'erase:case'
+  | 'keep:dues'
+  | `${'run' | 'score' | 'answer'}:assessment`
 
 export const roleNames = vocabulary(roles)
 
@@ -213,10 +220,20 @@ export const isCommittee = ({ kind }: { kind: string }): boolean => kind === 'GR
  * What a role may do at its own place, and not at those below: a committee keeps the records of its own meetings, and its branches theirs.
  */
 const atHome: Partial<Record<Role, readonly Permission[]>> = {
-  ORG_DEPARTMENT: ['decide:case', 'keep:dues'],
-  BRANCH_SECRETARY: ['decide:case', 'keep:dues'],
-  RECORDER: ['keep:dues'],
-  COMMITTEE_ADMIN: ['decide:case', 'keep:dues', 'write:gathering', 'check:gathering', 'amend:gathering', 'archive:gathering'],
+  ORG_DEPARTMENT: ['decide:case', 'keep:dues', 'run:assessment', 'answer:assessment'],
+  BRANCH_SECRETARY: ['decide:case', 'keep:dues', 'answer:assessment'],
+  RECORDER: ['keep:dues', 'answer:assessment'],
+  EXPERT: ['score:assessment'],
+  COMMITTEE_ADMIN: [
+    'decide:case',
+    'keep:dues',
+    'write:gathering',
+    'check:gathering',
+    'amend:gathering',
+    'archive:gathering',
+    'run:assessment',
+    'answer:assessment',
+  ],
   // An office sees the cases of those below, and each office does its own.
   CASE_OFFICER: ['take:case'],
   AGENCY_HEAD: ['take:case', 'decide:case', 'erase:case'],

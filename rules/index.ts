@@ -139,3 +139,16 @@ export {
 export { abroadSuspensionFrom, appealBy, droppedOutFrom, mendedBy } from './standing.ts'
 export { type Deadline, removalFrom, suspensionFrom } from './deadlines.ts'
 export { letterValidity, receiptBy, yearsOld } from './transfer.ts'
+export {
+  type Band,
+  bandOf,
+  fullMarks,
+  inPoints,
+  isExtreme,
+  leastScores,
+  type Marks,
+  type Measured,
+  panelMean,
+  reckon,
+  standsOut,
+} from './scoring.ts'

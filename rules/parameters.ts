@@ -134,6 +134,8 @@ const words: Readonly<Record<string, readonly [zh: string, en: string]>> = {
   minPanel: ['评委至少几人', 'panel at least'],
   dropHigh: ['去掉几个最高分', 'highest left out'],
   dropLow: ['去掉几个最低分', 'lowest left out'],
+  sigmas: ['几个标准差', 'standard deviations'],
+  apart: ['至少相差几分', 'marks apart at least'],
   classes: ['几类', 'classes'],
   approvedMax: ['经同意至多', 'at most with consent'],
   probationYears: ['试用几年', 'years on trial'],

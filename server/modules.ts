@@ -2,6 +2,7 @@
 import { admission } from './modules/admission/index.ts'
 import { agencies } from '#agencies'
 import { areas } from '#areas'
+import { assessments } from './modules/assessments/index.ts'
 import { cases } from '#cases'
 import { certificates } from '#certificates'
 import { dues } from '#dues'
@@ -60,6 +61,7 @@ export const modules: readonly Module[] = [
   admission,
   elections,
   transfers,
+  assessments,
   sync,
   overview,
   ratings,

@@ -25,6 +25,7 @@ import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#h
 import { setSeats } from '#organisations'
 import { sql } from '#platform'
 import { plantAdmission } from './admission.ts'
+import { plantAssessment } from './assessment.ts'
 import { plantCase, plantReport } from './case.ts'
 import { earlierToday } from './gathering.ts'
 
@@ -53,6 +54,8 @@ interface Records {
   registrationId: string
   caseId: string
   admissionId: string
+  assessmentId: string
+  sessionId: string
   entryId: string
   /** An entry of a register, and a sheet. */
   itemId: string
@@ -137,6 +140,8 @@ beforeAll(async () => {
       body: { trial: false, asks: Object.keys(room), rows: [hall] },
     })
     records.set(name, {
+      // It assesses itself, so that one address serves the office, the expert and the unit.
+      ...(await home.inside((ctx) => plantAssessment(ctx, home.node(name), home.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
       itemId,
       batchId,

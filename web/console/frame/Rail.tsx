@@ -1,6 +1,7 @@
 /** The rail: the work areas this post has, on every page in the same place. */
 import {
   ApartmentOutlined,
+  AuditOutlined,
   CalendarOutlined,
   FundProjectionScreenOutlined,
   HomeOutlined,
@@ -22,6 +23,7 @@ const icons: Record<Exclude<Area, 'me'>, ComponentType> = {
   organisation: ApartmentOutlined,
   affairs: IdcardOutlined,
   activities: CalendarOutlined,
+  assessment: AuditOutlined,
   education: ReadOutlined,
   services: SolutionOutlined,
   governance: BranchesOutlined,

@@ -12,7 +12,7 @@ export function useMay(): (permission: Permission, organisationId?: string) => b
 export function usePages(): (area?: Area) => Page[] {
   const may = useMay()
   const { post } = useSession()
-  return (area) => pagesFor(may, post?.organisationKind, area)
+  return (area) => pagesFor((permission) => may(permission, post?.organisationId), post?.organisationKind, area)
 }
 
 /** May they begin a case of this kind for this organisation? Asked with its `begins`; null: only people do. */

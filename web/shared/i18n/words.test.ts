@@ -26,6 +26,7 @@ const files = [
   'items',
   'catalogue',
   'dues',
+  'assessments',
 ]
 
 /** Leaves of the words: key → text. Lists count as one leaf a place. */

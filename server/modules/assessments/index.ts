@@ -1,0 +1,12 @@
+/** Assessments 年终考核: a scheme, panels, sessions by video, results. */
+import { followingMoves } from '#organisations'
+import type { Module } from '#platform'
+import { routes } from './routes.ts'
+import { tables, withPath } from './tables.ts'
+
+export const assessments: Module = {
+  name: 'assessments',
+  tables,
+  handlers: () => routes(),
+  projections: [followingMoves('assessments', withPath)],
+}

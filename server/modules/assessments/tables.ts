@@ -1,0 +1,14 @@
+import { assessmentStates, sessionStates } from '#contract/assessments'
+import type { Placement } from '#platform'
+
+const byCounty = { placement: 'distributed', by: 'county' } as const
+
+export const tables: Placement[] = [
+  { table: 'assessments.assessment', ...byCounty, values: { state: assessmentStates }, open: 'no persons; read by the units below' },
+  { table: 'assessments.session', ...byCounty, values: { state: sessionStates } },
+  { table: 'assessments.seat', ...byCounty },
+  { table: 'assessments.score', ...byCounty },
+]
+
+/** Those with a path, which follows an organisation that moves. */
+export const withPath = ['assessments.assessment', 'assessments.session', 'assessments.seat', 'assessments.score']

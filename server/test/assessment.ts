@@ -1,0 +1,32 @@
+/** Assessments for tests. */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import type { Scheme } from '#contract/assessments'
+import { type Context, insert, type Node } from '#platform'
+
+/** All of it is marked by the panel. */
+export const plainScheme: z.output<typeof Scheme> = {
+  indicators: [
+    { code: '1', parent: null, name: '政治建设', kind: 'RUBRIC', weight: 6000, rubric: [{ from: 0, words: '有待加强' }] },
+    { code: '2', parent: null, name: '作用发挥', kind: 'RUBRIC', weight: 4000, rubric: [{ from: 0, words: '有待加强' }] },
+  ],
+  bands: { GOOD: 9000, FAIRLY_GOOD: 8000, AVERAGE: 6000 },
+  caps: { deductions: 1000, bonus: 500 },
+}
+
+/** A published assessment of 2025 with one session, written straight into the tables. @param experts their accounts, the chair first */
+export async function plantAssessment(ctx: Context, office: Node, unit: Node, experts: readonly string[], scheme = plainScheme) {
+  const { county } = office
+  const [assessmentId, sessionId] = [randomUUID(), randomUUID()]
+  const by = { organisationId: office.id, organisationName: office.name, path: office.path }
+  await ctx.query(
+    insert('assessments.assessment', { county, id: assessmentId, ...by, year: 2025, title: '考核', state: 'PUBLISHED', scheme }),
+  )
+  const of = { unitId: unit.id, unitName: unit.name, areaCode: `${unit.county}000000`, path: unit.path }
+  await ctx.query(
+    insert('assessments.session', { county, id: sessionId, assessmentId, ...of, panel: 1, room: 1, startsAt: ctx.now, minutes: 90 }),
+  )
+  const seats = experts.map((accountId, n) => ({ county, sessionId, accountId, path: unit.path, name: `专家${n + 1}`, chairs: n === 0 }))
+  await ctx.query(insert('assessments.seat', seats))
+  return { assessmentId, sessionId }
+}
