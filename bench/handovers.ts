@@ -1,5 +1,5 @@
 /** Reports through the real routing and the real machine. Only the people are invented: they know the true owner, and the routing never sees it. */
-import { Dice } from '#members'
+import { Dice } from '#rules'
 import { after, type Answers, type Life, machineStep, refusalOf, stateOf, waitsFor } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { categories, isBarred, route, type Unit, units, usualBook } from '#procedures/reports'

@@ -49,6 +49,10 @@ export {
   toPay,
   voluntaryDues,
 } from './dues.ts'
+export { Dice } from './dice.ts'
+export { type DrawAsked, drawPanels, drawReplacement, type Panel } from './panels.ts'
+export { solveSchedule } from './schedule.ts'
+export { type Circumstances as ScheduleAround, clashes, clockOf, expertHours, momentOn, startsOf, worksOn } from './sittings.ts'
 export { committeesOf } from './terms.ts'
 export { leastCandidates } from './candidates.ts'
 export { committeeAdvice, electionTiming, extensionOf } from './electionDays.ts'

@@ -1,6 +1,5 @@
 /** Which gatherings each branch of the demo held, missed or has before it, and who came: fourteen months, the same on every machine. */
-import { Dice } from '#members'
-import { addDays, addMonths, dayOf } from '#rules'
+import { addDays, addMonths, dayOf, Dice } from '#rules'
 import type { State } from '../states.ts'
 import type { DemoBranch, DemoGathering, Kind } from './gathering.ts'
 import { rollOf, withLeave } from './roll.ts'

@@ -1,5 +1,5 @@
 /** Who came to a gathering of the demo, and why the others did not. */
-import type { Dice } from '#members'
+import type { Dice } from '#rules'
 import type { State } from '../states.ts'
 import type { Answer, DemoBranch, DemoPerson } from './gathering.ts'
 

@@ -1,5 +1,5 @@
 /** Names of invented people, by people (民族, GB/T 3304), and which peoples live where. */
-import type { Dice } from '../dice.ts'
+import type { Dice } from '#rules'
 import type { Gender } from './sketch.ts'
 
 const split = (lists: Record<string, string>): Readonly<Record<string, readonly string[]>> =>

@@ -1,4 +1,4 @@
-/** Throws that are always the same for the same name: invented people and histories look alike on every machine. */
+/** Throws that are always the same for the same name: a draw can be repeated, and invented people look alike on every machine. */
 export class Dice {
   #state: number
 
@@ -32,5 +32,11 @@ export class Dice {
     const chosen = choices[this.below(choices.length)]
     if (chosen === undefined) throw new Error('nothing to choose from')
     return chosen
+  }
+
+  /** The same in an order of chance (Fisher and Yates). */
+  shuffled<T>(all: readonly T[]): T[] {
+    const left = [...all]
+    return all.flatMap(() => left.splice(this.below(left.length), 1))
   }
 }
