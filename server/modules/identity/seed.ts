@@ -3,7 +3,7 @@ import { welcomeGuests } from '#floating'
 import { askConfirmers } from '#meetings'
 import { listPhones, memberWith } from '#members'
 import { findPlaces } from '#agencies'
-import { demoId, findNode, seatsOf } from '#organisations'
+import { demoId, findNode, listNodes, seatsOf } from '#organisations'
 import type { Role } from '#contract/roles'
 import { type Context, insert, Scope, type Services } from '#platform'
 import { storyTellers, told } from './demo.ts'
@@ -15,7 +15,7 @@ const since = '2024-01-01'
 const postId = (first: boolean, ...names: string[]) => `${first ? '0' : 'f'}${demoId('post', ...names).slice(1)}`
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
-  await Promise.all([addMembers(ctx, services), addOfficers(ctx, services)])
+  await Promise.all([addMembers(ctx, services), addOfficers(ctx, services), addHighways(ctx, services)])
   // Residents hold no post and belong to nothing.
   for (const { name, phone, post } of told)
     if (post.endsWith('居民')) await services.identity.openAccount(ctx, { name, phone, subjectId: null })
@@ -68,6 +68,36 @@ async function addMembers(ctx: Context, { identity, secrets }: Services): Promis
       from: since,
     })),
   )
+}
+
+/** Of each prefecture's highway office: the secretary, and three members who can be called as experts. */
+async function addHighways(ctx: Context, { identity, secrets }: Services): Promise<void> {
+  const bureau = await findNode(ctx, demoId('highways'))
+  const offices = await listNodes(ctx, bureau?.path ?? '', ['GENERAL_BRANCH'])
+  const seats = await seatsOf(
+    ctx,
+    offices.map(({ id }) => id),
+  )
+  const posts = await Promise.all(
+    offices.map(async (office) => {
+      const people = (await listPhones(ctx, secrets, new Scope(office.path))).filter(({ phone }) => told.every((one) => one.phone !== phone))
+      const secretary = people.find(({ memberId }) => seats.some((seat) => seat.memberId === memberId))
+      const held = ({ memberId, organisationId, name, phone }: (typeof people)[number], role: Role) => ({
+        accountId: demoId('account', memberId),
+        name,
+        phone,
+        subjectId: memberId,
+        postId: postId(role !== 'MEMBER', memberId, role),
+        role,
+        nodeId: role === 'MEMBER' ? organisationId : office.id,
+        from: since,
+      })
+      const experts = people.filter((person) => person !== secretary).slice(0, 3)
+      const leading = secretary === undefined ? [] : [held(secretary, 'BRANCH_SECRETARY'), held(secretary, 'MEMBER')]
+      return [...leading, ...experts.map((person) => held(person, 'MEMBER'))]
+    }),
+  )
+  await identity.addPeople(ctx, posts.flat())
 }
 
 /** People who run a branch of a story belong to it. Those who work at a committee or look after the machine have their membership elsewhere. */

@@ -283,6 +283,13 @@ test('who signs in as the secretary of a branch is the one who is listed', async
   expect(offered.filter(({ name }) => secretaries.every(({ listed }) => listed !== name))).toEqual([])
 })
 
+test('each of the 16 highway offices has a secretary who can sign in', async () => {
+  const led = await one(sql<{ offices: number }>`
+    select count(distinct p.node_id)::int as offices from platform.post p join organisations.organisation o on o.id = p.node_id
+    where p.role = 'BRANCH_SECRETARY' and o.parent_id = ${demoId('highways')}`)
+  expect(led).toEqual({ offices: 16 })
+})
+
 /** Seen to fail: dozens stood as taking part, and beside it that nothing of theirs was on record. */
 test('who is said to take part elsewhere has taken part', async () => {
   expect(

@@ -33,7 +33,8 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   await addMembers(ctx, services, branches)
   await countAll(ctx)
   const committees = await listNodes(ctx, province.path, ['LOCAL_COMMITTEE', 'GRASSROOTS_COMMITTEE'])
-  await fillSeats(ctx, [...branches, ...ledFromBelow(committees.slice(1), branches)], today)
+  const highways = await listNodes(ctx, (await findNode(ctx, demoId('highways')))?.path ?? '', ['GENERAL_BRANCH'])
+  await fillSeats(ctx, [...branches, ...ledFromBelow([...committees.slice(1), ...highways], branches)], today)
 }
 
 /** Seals the next part while PostgreSQL writes the last one. */
