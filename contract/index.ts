@@ -57,6 +57,8 @@ import * as study from './study.ts'
 import * as transfers from './transfers.ts'
 import * as sync from './sync.ts'
 import * as talks from './talks.ts'
+import * as facts from './facts.ts'
+import * as schemes from './schemes.ts'
 import * as tasks from './tasks.ts'
 
 /** What each of them exports: operations, and the schemas that `openapi.json` names. */
@@ -113,6 +115,8 @@ export const contracts: object[] = [
   statistics,
   dues,
   assessments,
+  facts,
+  schemes,
   sync,
   packages,
   overview,

@@ -2,11 +2,12 @@
 import { followingMoves } from '#organisations'
 import type { Module } from '#platform'
 import { routes } from './routes.ts'
+import { schemeRoutes } from './scheme.routes.ts'
 import { tables, withPath } from './tables.ts'
 
 export const assessments: Module = {
   name: 'assessments',
   tables,
-  handlers: () => routes(),
+  handlers: () => [...routes(), ...schemeRoutes()],
   projections: [followingMoves('assessments', withPath)],
 }

@@ -13,8 +13,7 @@ export interface Looked {
 }
 
 /** Adds members and what is on record to these organisations: one query for the members, one for each county's gatherings. */
-export async function lookAt(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<Looked[]> {
-  const today = dayOf(ctx.now)
+export async function lookAt(ctx: Context, organisations: readonly OrganisationFacts[], today = dayOf(ctx.now)): Promise<Looked[]> {
   const [members, held, reviews, begun] = await Promise.all([
     countMembers(ctx, organisations),
     listHeld(ctx, organisations, today),

@@ -8,6 +8,7 @@ import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
 export { list as listDuties, sumYear, type YearBelow } from './read.ts'
+export { dutiesOfYear } from './year.ts'
 
 export const duties: Module = {
   name: 'duties',

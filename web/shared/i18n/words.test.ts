@@ -27,6 +27,7 @@ const files = [
   'catalogue',
   'dues',
   'assessments',
+  'schemes',
 ]
 
 /** Leaves of the words: key → text. Lists count as one leaf a place. */
