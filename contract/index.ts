@@ -4,6 +4,7 @@ import * as agencies from './agencies.ts'
 import * as agreements from './agreements.ts'
 import * as areas from './areas.ts'
 import * as assessments from './assessments.ts'
+import * as sessions from './sessions.ts'
 import * as attendance from './attendance.ts'
 import * as audit from './audit.ts'
 import * as ballots from './ballots.ts'
@@ -117,6 +118,7 @@ export const contracts: object[] = [
   assessments,
   facts,
   schemes,
+  sessions,
   sync,
   packages,
   overview,

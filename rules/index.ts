@@ -49,6 +49,7 @@ export {
   toPay,
   voluntaryDues,
 } from './dues.ts'
+export { type Given, standingOut, whatChanged } from './calibration.ts'
 export { Dice } from './dice.ts'
 export { type DrawAsked, drawPanels, drawReplacement, type Panel } from './panels.ts'
 export { solveSchedule } from './schedule.ts'

@@ -17,9 +17,14 @@ export interface Session {
   state: (typeof sessionStates)[number]
   panel: number | null
   room: number | null
-  startsAt: Date | null
+  startsAt: string | null
   minutes: number | null
   measured: Measured | null
+  item: string | null
+  leaderId: string | null
+  /** Without the stretch that is running: see `heldSecondsOf`. */
+  heldSeconds: number
+  runningSince: string | null
   version: number
 }
 
@@ -27,7 +32,9 @@ export interface Seat {
   accountId: string
   name: string
   chairs: boolean
-  recusedAt: Date | null
+  recusedAt: string | null
+  /** The office went on without them. */
+  missed: boolean
 }
 
 /** Whoever changes a record holds it, so that two changes come one after the other. */
@@ -81,7 +88,7 @@ export async function getAssessed(ctx: Context, unit: Node, id: string, holding:
 /** The chair first; also who stood aside. */
 export const seatsOf = (ctx: Context, { county, id }: Session): Promise<Seat[]> =>
   ctx.query(sql<Seat>`
-    select account_id, name, chairs, recused_at from assessments.seat where county = ${county} and session_id = ${id} order by chairs desc, name, account_id`)
+    select account_id, name, chairs, recused_at, missed from assessments.seat where county = ${county} and session_id = ${id} order by chairs desc, name, account_id`)
 
 /** The last score of each expert who has not stood aside. In the scope of a unit there are none. */
 export const scoresThatCount = (ctx: Context, { county, id }: Session) =>

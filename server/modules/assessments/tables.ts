@@ -1,4 +1,5 @@
 import { assessmentStates, sessionStates } from '#contract/assessments'
+import { sessionSteps } from '#contract/sessions'
 import type { Placement } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
@@ -8,7 +9,18 @@ export const tables: Placement[] = [
   { table: 'assessments.session', ...byCounty, values: { state: sessionStates } },
   { table: 'assessments.seat', ...byCounty },
   { table: 'assessments.score', ...byCounty },
+  { table: 'assessments.step', ...byCounty, values: { kind: sessionSteps } },
+  { table: 'assessments.pad', ...byCounty },
+  { table: 'assessments.note', ...byCounty },
 ]
 
 /** Those with a path, which follows an organisation that moves. */
-export const withPath = ['assessments.assessment', 'assessments.session', 'assessments.seat', 'assessments.score']
+export const withPath = [
+  'assessments.assessment',
+  'assessments.session',
+  'assessments.seat',
+  'assessments.score',
+  'assessments.step',
+  'assessments.pad',
+  'assessments.note',
+]

@@ -17,7 +17,7 @@ const kinds = operations.filter(({ id, offline }) => offline === true && covers(
 const act = (operation: string, body: object = { procedure: ':code' }): Waiting => ({
   id: '',
   operation,
-  params: { organisationId: 'o', gatheringId: 'g', caseId: ':caseId' },
+  params: { organisationId: 'o', gatheringId: 'g', caseId: ':caseId', sessionId: ':sessionId' },
   body,
   postId: null,
   seq: 1,

@@ -43,6 +43,8 @@ const kinds = {
   'floating.disputeParticipation': { page: ({ deviceAt }) => `/floating/year/${deviceAt.slice(0, 4)}`, form: true },
   'cases.openMyCase': { page: ({ body }) => `/services/${(body as { procedure: string }).procedure}/apply`, form: true },
   'cases.moveMyCase': { page: ({ params }) => `/cases/${params['caseId']}`, form: true },
+  'assessments.giveMarks': { page: ({ params }) => `/sessions/${params['sessionId']}`, form: true },
+  'assessments.putSessionNote': { page: ({ params }) => `/sessions/${params['sessionId']}`, form: true },
   'floating.putDoorCheck': { page: gathering('/door'), form: true },
 } as const satisfies Record<string, Kind>
 

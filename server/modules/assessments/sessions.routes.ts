@@ -1,0 +1,93 @@
+import * as contract from '#contract/sessions'
+import { type Context, DomainError, done, handle, type Handled, sql } from '#platform'
+import { calibrate, calibrationOf, goOn, panelOf, settle, settles } from './calibration.ts'
+import { getActing, getOpenSeat, heldSecondsOf, leads, type Seated, type Sitting, takeStep, turnTo } from './life.ts'
+import { give, keepPad, listNotes, listOwnTurns, readPad, takeNote } from './marks.ts'
+import { getAssessed, getAssessment, getSession, sessionsOf } from './read.ts'
+import { listSeated } from './sessions.tasks.ts'
+
+function held(ctx: Context, { session, assessment }: Sitting) {
+  const { id, unitName, state, room, startsAt, minutes } = session
+  return { id, title: assessment.title, unitName, state, room, startsAt, minutes, heldSeconds: heldSecondsOf(session, ctx.now) }
+}
+
+const live = (ctx: Context, sitting: Sitting) => ({
+  ...held(ctx, sitting),
+  readingMinutes: 0,
+  item: sitting.session.item,
+  indicators: sitting.assessment.scheme.indicators,
+})
+
+async function progress(ctx: Context, sitting: Sitting) {
+  const { county, id } = sitting.session
+  const steps = await ctx.query(
+    sql<{
+      kind: (typeof contract.sessionSteps)[number]
+      at: string
+      byName: string
+      aboutName: string | null
+      reason: string | null
+    }>`select kind, at, by_name, about_name, reason from assessments.step where county = ${county} and session_id = ${id} order by turn`,
+  )
+  const seats = await panelOf(ctx, sitting)
+  const panel = seats.map(({ accountId, name, chairs, standing, owes }) => ({ accountId, name, chairs, standing, owes }))
+  return { seats, shown: { panel, steps, calibration: await calibrationOf(ctx, sitting) } }
+}
+
+async function forExpert(ctx: Context, seated: Seated) {
+  const { session, seat } = seated
+  const { seats, shown } = await progress(ctx, seated)
+  const given = (await listOwnTurns(ctx, seated)).at(-1)
+  // Who gave none sees none, also when the others went on without them.
+  const calibration = given === undefined ? null : shown.calibration
+  const { marks, reasons } = given ?? (await readPad(ctx, seated))
+  return {
+    ...live(ctx, seated),
+    ...shown,
+    calibration,
+    version: session.version,
+    leads: leads(seated),
+    settles: settles(seat, seats),
+    own: { marks, reasons },
+    notes: await listNotes(ctx, seated, calibration !== null),
+  }
+}
+
+export const sessionRoutes = (): Handled[] => [
+  handle(contract.listMySessions, async (ctx, { node }) => ({
+    items: (await listSeated(ctx, node)).map(({ seat, gave, ...sitting }) => ({
+      ...held(ctx, sitting),
+      chairs: seat.chairs,
+      standing: gave ? ('GIVEN' as const) : seat.missed ? ('MISSED' as const) : ('AWAITED' as const),
+    })),
+  })),
+  handle(contract.getSeatedSession, async (ctx, { node, params }) => forExpert(ctx, await getOpenSeat(ctx, node, params.sessionId))),
+  handle(contract.putSessionStep, async (ctx, { node, params, body }) =>
+    done(takeStep(ctx, await getActing(ctx, node, params.sessionId), params.stepId, body)),
+  ),
+  handle(contract.putSessionItem, async (ctx, { node, params, body }) =>
+    done(turnTo(ctx, await getActing(ctx, node, params.sessionId), body)),
+  ),
+  handle(contract.putPad, async (ctx, { node, params, body }) => keepPad(ctx, await getActing(ctx, node, params.sessionId), body)),
+  handle(contract.giveMarks, async (ctx, { node, params, body }) => done(give(ctx, await getActing(ctx, node, params.sessionId), body))),
+  handle(contract.putSessionNote, async (ctx, { node, params, body }) =>
+    done(takeNote(ctx, await getOpenSeat(ctx, node, params.sessionId), params.noteId, body)),
+  ),
+  handle(contract.calibrateMark, async (ctx, { node, params, body }) =>
+    done(calibrate(ctx, await getActing(ctx, node, params.sessionId), params.changeId, body)),
+  ),
+  handle(contract.settleSession, async (ctx, { node, params, body }) =>
+    done(settle(ctx, await getActing(ctx, node, params.sessionId), body.version)),
+  ),
+  handle(contract.listProgress, async (ctx, { node, params }) => {
+    const assessment = await getAssessment(ctx, node, params.assessmentId)
+    const shown = async (sitting: Sitting) => ({ ...held(ctx, sitting), ...(await progress(ctx, sitting)).shown })
+    return { items: await Promise.all((await sessionsOf(ctx, assessment)).map((session) => shown({ session, assessment }))) }
+  }),
+  handle(contract.goOnWithout, async (ctx, { node, params, body }) => {
+    const sitting = await getSession(ctx, node, params.sessionId, { lock: true })
+    if (sitting.assessment.id !== params.assessmentId) throw new DomainError('NOT_FOUND')
+    return done(goOn(ctx, sitting, body))
+  }),
+  handle(contract.getOwnSession, async (ctx, { node, params }) => live(ctx, await getAssessed(ctx, node, params.sessionId))),
+]

@@ -1,0 +1,208 @@
+/** A session from its beginning to settled marks, and its bad luck. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/sessions'
+import { putAct } from '#contract/sync'
+import { listMyTasks } from '#contract/tasks'
+import { openTestHouse, type OpenTestHouse, type Person } from '#house'
+import { insert, setClock, sql } from '#platform'
+import { plantAssessment } from '../../test/assessment.ts'
+import { type At, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../test/session.ts'
+import { panelChanged } from './life.ts'
+
+let home: OpenTestHouse
+let office: Person, secretary: Person
+let chair: Person, second: Person, third: Person, fourth: Person, fifth: Person
+let year = 2000
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  const expert = () => home.signIn('EXPERT', '甲镇党委')
+  ;[chair, second, third, fourth, fifth] = [await expert(), await expert(), await expert(), await expert(), await expert()]
+  office = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+})
+afterAll(() => home.close())
+
+/** An assessment of a year of its own, with one session whose time has come. */
+async function plant(experts: readonly Person[]) {
+  const [by, unit] = [home.node('甲镇党委'), home.node('甲村党支部')]
+  const { assessmentId, sessionId } = await home.inside(async (ctx) => {
+    const accounts = experts.map(({ accountId }) => accountId)
+    await ctx.query(sql`update assessments.assessment set year = ${(year += 1)} where year = 2025`)
+    return plantAssessment(ctx, by, unit, accounts)
+  })
+  const params = { organisationId: by.id, sessionId }
+  const ofOffice = { organisationId: by.id, assessmentId }
+  return { params, ofOffice, ofUnit: { organisationId: unit.id, sessionId }, missed: { ...ofOffice, sessionId } }
+}
+
+async function ended(experts: readonly Person[]) {
+  const planted = await plant(experts)
+  for (const kind of ['BEGIN', 'END'] as const) await takeSessionStep(chair, planted.params, kind)
+  return planted
+}
+
+const seen = (expert: Person, params: At) => expert.call(contract.getSeatedSession, { params })
+const refusedStep = async (expert: Person, at: At, kind: 'BEGIN' | 'END') =>
+  (await expert.refusal(contract.putSessionStep, { params: { ...at, stepId: randomUUID() }, body: { kind } })).code
+const tasksOf = async (person: Person, { sessionId }: At) =>
+  (await person.call(listMyTasks)).items.filter(({ key }) => key.startsWith(`session:${sessionId}`)).map(({ kind }) => kind.split('.')[1])
+const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
+const both = (mark: number) => ({ marks: { 1: mark, 2: mark } })
+
+test('the chair begins on its day, another expert once its time has come, and nobody without a seat', async () => {
+  const { params } = await plant([chair, second, third])
+  const startAt = (at: Date) =>
+    home.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${at} where id = ${params.sessionId}`))
+  await startAt(inMinutes(1500))
+  expect(await refusedStep(chair, params, 'BEGIN')).toBe('TOO_EARLY')
+  await startAt(inMinutes(1))
+  expect(await refusedStep(second, params, 'BEGIN')).toBe('TOO_EARLY')
+  await startAt(inMinutes(-1))
+  expect(await refusedStep(fourth, params, 'BEGIN')).toBe('NOT_FOUND')
+  expect(await tasksOf(second, params)).toEqual(['hold'])
+  await takeSessionStep(second, params, 'BEGIN')
+  await takeSessionStep(chair, params, 'BEGIN')
+  expect(await seen(second, params)).toMatchObject({ state: 'HOLDING', leads: true, steps: [{ kind: 'BEGIN' }] })
+  expect(await refusedStep(third, params, 'END')).toBe('NOT_LEADING')
+  await takeSessionStep(third, params, 'LEAD')
+  await takeSessionStep(third, params, 'END')
+  expect(await refusedStep(chair, params, 'BEGIN')).toBe('WRONG_STATE')
+})
+
+test('a line drops in the middle: the time lost does not count, and the unit follows the agenda', async () => {
+  const { params, ofUnit } = await plant([chair, second, third])
+  expect(await tasksOf(secretary, params)).toEqual([])
+  await takeSessionStep(chair, params, 'BEGIN')
+  await chair.call(contract.putSessionItem, { params, body: { code: '2' } })
+  expect(await secretary.call(contract.getOwnSession, { params: ofUnit })).toMatchObject({ state: 'HOLDING', item: '2' })
+  expect(await tasksOf(secretary, params)).toEqual(['join'])
+  setClock(inMinutes(10))
+  const interruption = { params: { ...params, stepId: randomUUID() }, body: { kind: 'INTERRUPT', reason: '停电' } } as const
+  await second.call(contract.putSessionStep, interruption)
+  setClock(inMinutes(30))
+  await takeSessionStep(third, params, 'RESUME')
+  await second.call(contract.putSessionStep, interruption)
+  setClock(inMinutes(5))
+  await takeSessionStep(chair, params, 'END')
+  setClock(inMinutes(5))
+  const { heldSeconds, steps } = await seen(chair, params)
+  expect(Math.round(heldSeconds / 60)).toBe(15)
+  expect(steps.map(({ kind, reason }) => reason ?? kind)).toEqual(['BEGIN', '停电', 'RESUME', 'END'])
+  expect(await tasksOf(secretary, params)).toEqual([])
+})
+
+test('nobody sees a mark or a note of another, nor anything computed from it, before all have given theirs', async () => {
+  const { params, ofOffice } = await ended([chair, second, third])
+  await second.call(contract.putSessionNote, { params: { ...params, noteId: randomUUID() }, body: { code: '1', text: '台账齐全' } })
+  await third.call(contract.putPad, { params, body: { marks: { 1: 7357 }, reasons: {} } })
+  await giveAllMarks(chair, params, 8000)
+  const everything = async () => JSON.stringify([await seen(chair, params), await office.call(contract.listProgress, { params: ofOffice })])
+  const before = await everything()
+  await giveAllMarks(second, params, 8123)
+  // All that anybody learns is that they have given.
+  const told = new RegExp(`(${second.accountId}[^}]*)"AWAITED","owes":true`, 'g')
+  expect(await everything()).toBe(before.replaceAll(told, '$1"GIVEN","owes":false'))
+  expect(before).not.toMatch(/台账齐全|:7357/)
+  expect([await tasksOf(second, params), await tasksOf(third, params)]).toEqual([[], ['give']])
+  await giveAllMarks(third, params, 8200)
+  expect(await seen(chair, params)).toMatchObject({
+    state: 'CALIBRATING',
+    notes: [{ text: '台账齐全', isOwn: false }],
+    calibration: { lines: [{ mean: 8108 }, { mean: 8108 }], reckoning: { total: 8108 } },
+  })
+})
+
+test('a laptop dies: the pad goes on from another device; marks given without a line arrive once and never change', async () => {
+  const { params } = await ended([chair, second, third])
+  await second.call(contract.putPad, { params, body: { marks: { 1: 8800, 2: 100 }, reasons: { 1: '扎实' } } })
+  const phone = await second.elsewhere(home.house)
+  await phone.call(contract.putPad, { params, body: { marks: { 2: null }, reasons: {} } })
+  expect((await seen(phone, params)).own).toEqual({ marks: { 1: 8800 }, reasons: { 1: '扎实' } })
+  const refused = async (body: { marks: Record<string, number> }) => {
+    const { code, fields } = await phone.refusal(contract.giveMarks, { params, body })
+    return `${code} ${fields[0]?.path ?? ''}`
+  }
+  expect(await refused({ marks: { 1: 8800 } })).toBe('INVALID body.marks.2')
+  expect(await refused({ marks: { 1: 8800, 2: 8800, 9: 1 } })).toBe('INVALID body.marks.9')
+  expect(await refused({ marks: { 1: 8800, 2: 0 } })).toBe('REASON_NEEDED body.reasons.2')
+  expect(await refused({ marks: { 1: 10_000, 2: 1 } })).toBe('REASON_NEEDED body.reasons.1')
+  const act = { operation: contract.giveMarks.id, params, body: both(8800), postId: second.postId, seq: 1, offsetMs: null }
+  const send = (from: Person) =>
+    from.call(putAct, { params: { actId: randomUUID() }, body: { ...act, deviceAt: new Date().toISOString() } })
+  expect(await Promise.all([send(phone), send(second)])).toMatchObject([{ outcome: 'DONE' }, { outcome: 'DONE' }])
+  expect(await refused(both(9000))).toBe('ALREADY_GIVEN ')
+  const early = { params: { ...params, changeId: randomUUID() }, body: { code: '1', mark: 9000, reason: '再想想' } }
+  expect(await phone.refusal(contract.calibrateMark, early)).toMatchObject({ code: 'WRONG_STATE' })
+  const rows = await home.inside((ctx) => ctx.query(sql`select marks from assessments.score where session_id = ${params.sessionId}`))
+  expect(rows).toEqual([both(8800)])
+})
+
+test('a mark that stands out needs a reason before the chair settles what they have seen; what changed and why is shown', async () => {
+  const panel = [chair, second, third, fourth, fifth]
+  const { params } = await ended(panel)
+  await Promise.all(panel.map((expert, n) => giveAllMarks(expert, params, expert === fifth ? 4000 : 8500 + 100 * n)))
+  const settle = async (expert: Person, version?: number) =>
+    (await expert.refusal(contract.settleSession, { params, body: { version: version ?? (await seen(expert, params)).version } })).code
+  expect([await settle(chair), await settle(second)]).toEqual(['REASON_NEEDED', 'NOT_LEADING'])
+  expect([await tasksOf(fifth, params), await tasksOf(chair, params)]).toEqual([['explain'], []])
+  const { version } = await seen(chair, params)
+  const changed = { params: { ...params, changeId: randomUUID() }, body: { code: '1', mark: 8400, reason: '看错了年份' } }
+  for (const asked of [changed, changed]) await fifth.call(contract.calibrateMark, asked)
+  expect(await second.refusal(contract.calibrateMark, changed)).toMatchObject({ code: 'ID_TAKEN' })
+  await fifth.call(contract.calibrateMark, {
+    params: { ...params, changeId: randomUUID() },
+    body: { code: '2', mark: 4000, reason: '未见实效' },
+  })
+  expect((await seen(second, params)).calibration?.changes).toMatchObject([
+    { name: '专家5', code: '1', from: 4000, to: 8400, reason: '看错了年份' },
+    { name: '专家5', code: '2', from: 4000, to: 4000, reason: '未见实效' },
+  ])
+  expect(await settle(chair, version)).toBe('STALE_VERSION')
+  expect(await tasksOf(chair, params)).toEqual(['settle'])
+  await settleMarks(panel, params)
+  const late = { ...changed, params: { ...params, changeId: randomUUID() } }
+  expect(await fifth.refusal(contract.calibrateMark, late)).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('the office goes on without a missing expert while enough are left; their late marks do not count', async () => {
+  const { params, missed } = await ended([chair, second, third, fourth])
+  const without = ({ accountId }: Person) => ({ params: missed, body: { accountId, reason: '住院' } })
+  for (const expert of [second, third]) await giveAllMarks(expert, params, 8000)
+  expect(await office.refusal(contract.goOnWithout, without(second))).toMatchObject({ code: 'WRONG_STATE' })
+  await office.call(contract.goOnWithout, without(chair))
+  expect(await office.refusal(contract.goOnWithout, without(fourth))).toMatchObject({ code: 'TOO_FEW_LEFT' })
+  await giveAllMarks(fourth, params, 8300)
+  expect(await chair.refusal(contract.giveMarks, { params, body: both(100) })).toMatchObject({ code: 'WENT_ON_WITHOUT' })
+  expect(await seen(chair, params)).toMatchObject({ state: 'CALIBRATING', calibration: null })
+  await settleMarks([second, third, fourth], params)
+  expect(await seen(second, params)).toMatchObject({ state: 'SETTLED', calibration: { reckoning: { total: 8100 } } })
+})
+
+test('a brother is found after settling: his marks go, and his replacement sees none before giving', async () => {
+  const { params, ofOffice } = await plant([chair, second, third])
+  await holdSession([chair, second, third], params)
+  const { county, path } = home.node('甲村党支部')
+  const { sessionId } = params
+  const changePanel = (statement: ReturnType<typeof insert>) =>
+    home.inside(async (ctx) => {
+      await ctx.query(statement)
+      await panelChanged(ctx, { county, id: sessionId })
+    })
+  await changePanel(sql`update assessments.seat set recused_at = now() where session_id = ${sessionId} and account_id = ${third.accountId}`)
+  expect(await third.refusal(contract.getSeatedSession, { params })).toMatchObject({ status: 404 })
+  expect(await tasksOf(office, params)).toEqual(['few'])
+  await changePanel(insert('assessments.seat', { county, sessionId, accountId: fourth.accountId, path, name: '替补' }))
+  expect(await seen(fourth, params)).toMatchObject({ state: 'SCORING', calibration: null })
+  expect((await office.call(contract.listProgress, { params: ofOffice })).items).toMatchObject([{ calibration: null }])
+  await giveAllMarks(fourth, params, 8000)
+  await settleMarks([chair, second, fourth], params)
+  expect((await seen(chair, params)).calibration?.reckoning.total).toBe(8300)
+  const events = await home.inside((ctx) =>
+    ctx.query(
+      sql<{ type: string }>`select type from platform.event where subject_id = ${sessionId} and type ~ 'settled|reopened' order by type`,
+    ),
+  )
+  expect(events.map(({ type }) => type.split('.')[2])).toEqual(['reopened', 'settled', 'settled'])
+})
