@@ -12,9 +12,22 @@ export const aboutReview = ({ organisationId, year }: { organisationId: string; 
 
 const bytes32 = z.string().regex(/^[A-Za-z0-9_-]{43}$/, '需要 32 字节的 base64url / must be 32 bytes as base64url')
 const box = '/ballots/:organisationId/:year' as const
-const boxParams = z.strictObject({ organisationId: Id, year: Year })
+/** A box is called by the year of its review, or as that of the appraisal of secretaries 民主测评. */
+export const boxOfAppraisal = (year: number | string): string => `${year}-appraisal`
+const BoxName = z.string().regex(/^(19|20|21)\d{2}(-appraisal)?$/, '需要四位年份，如 2026 / a year of four digits')
+const boxParams = z.strictObject({ organisationId: Id, year: BoxName })
 
-export const BallotRows = z.array(z.strictObject({ memberId: Id, grade: z.enum(grades) })).max(500)
+/** The bands of an appraisal, the best first like the grades. Written out: the phone's first visit carries this file, and no assessment. */
+const bands = ['GOOD', 'FAIRLY_GOOD', 'AVERAGE', 'POOR'] as const
+/** What a ballot of this box can say. */
+export const scaleOf = (name: string): readonly string[] => (name.endsWith(boxOfAppraisal('')) ? bands : grades)
+
+export const askingForToken = {
+  body: z.strictObject({ blinded: bytes32 }),
+  returns: z.object({ evaluated: z.string(), proof: z.string() }),
+}
+
+export const BallotRows = z.array(z.strictObject({ memberId: Id, grade: z.enum([...grades, ...bands]) })).max(500)
 
 export const getBox = operation({
   id: 'reviews.getBox',
@@ -40,8 +53,7 @@ export const putMyToken = operation({
   summary: { zh: '领投票凭证：每人一次，平台认不出是谁的', en: 'Take my token: one each, and the platform cannot tell whose it is' },
   access: { self: true },
   params: z.strictObject({ year: Year }),
-  body: z.strictObject({ blinded: bytes32 }),
-  returns: z.object({ evaluated: z.string(), proof: z.string() }),
+  ...askingForToken,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'TOKEN_TAKEN'],
 })
 

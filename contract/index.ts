@@ -2,6 +2,7 @@
 import * as admission from './admission.ts'
 import * as agencies from './agencies.ts'
 import * as agreements from './agreements.ts'
+import * as appraisals from './appraisals.ts'
 import * as areas from './areas.ts'
 import * as assessments from './assessments.ts'
 import * as sessions from './sessions.ts'
@@ -119,6 +120,7 @@ export const contracts: object[] = [
   facts,
   schemes,
   sessions,
+  appraisals,
   sync,
   packages,
   overview,

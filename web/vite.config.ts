@@ -16,6 +16,7 @@ const tokens: Plugin = {
 
 /** What a page needs of an operation to call it. The rest of the promise, its schemas above all, is kept by the server. */
 const called = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless'])
+const schemas = new Set(['params', 'query', 'body', 'returns'])
 
 /**
  * Leaves out of the contract what no page asks, so that schemas and the library that checks them are neither fetched nor built in a browser:
@@ -32,7 +33,8 @@ const promises: Plugin = {
       for (const statement of program.body) {
         const declaration = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement
         if (declaration?.type !== 'VariableDeclaration') continue
-        for (const { init } of declaration.declarations) {
+        for (const { init: whole } of declaration.declarations) {
+          const init = whole?.type === 'TSAsExpression' ? whole.expression : whole
           // Fields that several schemas share stand in an object of their own.
           if (init?.type !== 'CallExpression' && init?.type !== 'ObjectExpression') continue
           changes.push([init.start, init.start, '/* @__PURE__ */ (() => ('])
@@ -49,6 +51,16 @@ const promises: Plugin = {
               const named = part.key.type === 'Identifier' ? part.key.name : ''
               if (!called.has(named)) changes.push([part.start, part.end, '...{}'])
             }
+          // What several operations take over keeps no schema either.
+          if (init.type === 'ObjectExpression')
+            for (const part of init.properties)
+              if (
+                part.type === 'Property' &&
+                part.key.type === 'Identifier' &&
+                schemas.has(part.key.name) &&
+                part.value.type === 'CallExpression'
+              )
+                changes.push([part.start, part.end, '...{}'])
           changes.push([init.end, init.end, '))()'])
         }
       }
@@ -112,7 +124,7 @@ const shell: Plugin = {
 
 /** The contract without its larger parts that a phone's first page never calls. */
 const ofFirstVisit =
-  /[\\/]contract[\\/](?!queue|audit|partners|dispatch|agencies|reports|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|statistics|sessions|national)/
+  /[\\/]contract[\\/](?!appraisals|queue|audit|partners|dispatch|agencies|reports|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|statistics|sessions|national)/
 
 /** Entries whose files have names for ever: a browser asks for its service worker by name. */
 const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }

@@ -1,8 +1,8 @@
 /** Votes as the phone does, with the phone's own code: takes a token as oneself, and hands the ballot in as nobody. */
 import { getBox, putBallot, putMyToken } from '#contract/ballots'
 import type { BodyIn } from '#contract/operation'
-import { askAgain, askForToken, type Asking, ballotOf, sealBallot, tokenOf } from '../../web/mobile/reviews/secrecy.ts'
-import type { Line } from '../../web/mobile/reviews/ownLine.ts'
+import { askAgain, askForToken, type Asking, sealBallot, tokenOf } from '../../web/mobile/reviews/secrecy.ts'
+import { ballotOf, type Line } from '../../web/mobile/reviews/ownLine.ts'
 import type { Person } from './person.ts'
 
 export { askForToken }

@@ -90,6 +90,7 @@ const Door = lazy(async () => ({ default: (await carry()).Door }))
 const Pass = lazy(async () => ({ default: (await carry()).Pass }))
 const Rate = lazy(async () => ({ default: (await import('./ratings/Rate.tsx')).RateByLink }))
 const Reviews = lazy(async () => ({ default: (await import('./reviews/Reviews.tsx')).Reviews }))
+const Appraisal = lazy(async () => ({ default: (await import('./appraisal/Appraisal.tsx')).Appraisal }))
 const Dues = lazy(async () => ({ default: (await import('./dues/Dues.tsx')).Dues }))
 const Admissions = lazy(async () => ({ default: (await import('./admission/Admissions.tsx')).Admissions }))
 const Proposals = lazy(async () => ({ default: (await import('./transfers/Proposals.tsx')).Proposals }))
@@ -239,6 +240,11 @@ function Inside() {
           <Route path="/sync" component={Outbox} />
           <Route path="/conflicts/:organisationId">
             {({ organisationId = '' }: { organisationId?: string }) => <Conflicts organisationId={organisationId} />}
+          </Route>
+          <Route path="/appraisal/:organisationId/:year">
+            {({ organisationId = '', year = '' }: { organisationId?: string; year?: string }) => (
+              <Appraisal organisationId={organisationId} year={year} />
+            )}
           </Route>
           <Route path="/reviews/*?" component={Reviews} />
           <Route component={Missing} />

@@ -1,4 +1,5 @@
-import { assessmentStates, sessionStates } from '#contract/assessments'
+import { appraisalStates } from '#contract/appraisals'
+import { assessmentStates, bands, sessionStates } from '#contract/assessments'
 import { sessionSteps } from '#contract/sessions'
 import type { Placement } from '#platform'
 
@@ -12,6 +13,9 @@ export const tables: Placement[] = [
   { table: 'assessments.step', ...byCounty, values: { kind: sessionSteps } },
   { table: 'assessments.pad', ...byCounty },
   { table: 'assessments.note', ...byCounty },
+  { table: 'assessments.appraisal', ...byCounty, values: { state: appraisalStates }, open: 'no persons' },
+  { table: 'assessments.secretary', ...byCounty, values: { band: bands } },
+  { table: 'assessments.voter', ...byCounty },
 ]
 
 /** Those with a path, which follows an organisation that moves. */
@@ -23,4 +27,6 @@ export const withPath = [
   'assessments.step',
   'assessments.pad',
   'assessments.note',
+  'assessments.secretary',
+  'assessments.voter',
 ]

@@ -4,7 +4,7 @@
  */
 import { compactDecrypt, importJWK } from 'jose'
 import type { z } from 'zod'
-import { BallotRows } from '#contract/ballots'
+import { BallotRows, scaleOf } from '#contract/ballots'
 import { grades } from '#contract/reviews'
 import { type Context, DomainError, sql, wrong } from '#platform'
 import { ballotsToCount } from '#rules'
@@ -133,13 +133,16 @@ export async function cast(
   if (new Set(rows.map(({ memberId }) => memberId)).size < rows.length) {
     throw wrong('BALLOT_INVALID', 'body.sealed', '每人只能评一次。', 'Each is rated once.')
   }
+  const scale = scaleOf(review.year)
+  if (rows.some(({ grade }) => !scale.includes(grade)))
+    throw wrong('BALLOT_INVALID', 'body.sealed', '没有这个等次。', 'There is no such grade.')
   const { keySealed, content } = await reachBox(ctx, keeper, review)
   if (content.tokens.includes(input)) return { boxId: content.id, repeated: true }
   // Sums are on their way into the database: one ballot more would show as the difference.
   if (keeper.isClosed(review)) throw new DomainError('BUSY', { retryAfter: 5 })
   const votes = { ...content.votes }
   for (const { memberId, grade } of rows) {
-    const n = grades.indexOf(grade)
+    const n = scale.indexOf(grade)
     votes[memberId] = (votes[memberId] ?? grades.map(() => 0)).map((count, i) => (i === n ? count + 1 : count))
   }
   keeper.write(review, keySealed, { ...content, tokens: [...content.tokens, input].sort(), votes: sorted(votes) })

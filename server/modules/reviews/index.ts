@@ -7,6 +7,7 @@ import { seed } from './seed.ts'
 import { tables } from './tables.ts'
 import { tasksOf } from './tasks.ts'
 
+export { type Box, Boxes, boxIdOf } from './boxes.ts'
 export { type ClosedReview, closedReviews, lastReviewOf, ratingNow } from './closed.ts'
 
 export const reviews: Module = {

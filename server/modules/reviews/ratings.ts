@@ -128,7 +128,7 @@ export async function countRatings(
 async function giveUpBox(ctx: Context, keeper: Keeper, branch: Node, review: Stored) {
   // There is no box when a backup from before the count was restored: the branch goes on with paper.
   const box = await findBox(ctx, keeper, review)
-  if (box !== undefined && box.content.tokens.length > 0 && (await amiss(ctx, review, box)) === undefined) {
+  if (box !== undefined && box.content.tokens.length > 0 && amiss(box, await countTokens(ctx, review)) === undefined) {
     throw new DomainError('WRONG_STATE', {
       sentence: {
         zh: '箱里的手机票够数，请直接截止并计票，不能作废。',
@@ -142,10 +142,9 @@ async function giveUpBox(ctx: Context, keeper: Keeper, branch: Node, review: Sto
   return { ballots: 0, votes: new Map<string, Votes>() }
 }
 
-/** Why these ballots cannot be counted, if they cannot. */
-async function amiss(ctx: Context, review: Stored, box: Reached): Promise<DomainError | undefined> {
+/** Why these ballots cannot be counted, if they cannot. @param taken how many took a token */
+export function amiss(box: Reached, taken: number): DomainError | undefined {
   const ballots = box.content.tokens.length
-  const taken = await countTokens(ctx, review)
   if (ballots > taken) return tooMany(ballots, taken)
   // None at all is too few as well when some have voted: their phones are still to hand them in again.
   return taken > 0 && !canBeCounted(box) ? tooFew(ballots) : undefined
@@ -160,7 +159,7 @@ async function emptyBox(
 ): Promise<{ ballots: number; votes: Map<string, Votes> }> {
   const box = await reachBox(ctx, keeper, review)
   const ballots = box.content.tokens.length
-  const wrongly = await amiss(ctx, review, box)
+  const wrongly = amiss(box, await countTokens(ctx, review))
   if (wrongly !== undefined) throw wrongly
   for (const { name, paper } of people) checkPapers(name, sumOf(paper ?? noVotes()), people.length - ballots, 'path.year')
   return { ballots, votes: closeBox(keeper, review, box) }
@@ -175,7 +174,7 @@ const tooMany = (ballots: number, taken: number) =>
     },
   })
 
-function tooFew(cast: number): DomainError {
+export function tooFew(cast: number): DomainError {
   const least = ballotsToCount()
   return new DomainError('TOO_FEW_BALLOTS', {
     sentence: {

@@ -89,7 +89,7 @@ export async function countTokens(ctx: Context, review: Pick<Stored, 'county' | 
   return (await ctx.get(sql<{ tokens: number }>`select count(*)::int as tokens from reviews.voter where ${ofReview(review)}`)).tokens
 }
 
-const taken = () =>
+export const taken = () =>
   new DomainError('TOKEN_TAKEN', {
     sentence: {
       zh: '您已在另一台手机上投过票，每人一次。那台手机如果坏了，请向记录人要一张纸质票。',

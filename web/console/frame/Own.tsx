@@ -31,6 +31,7 @@ const shown: Partial<Record<Page, ComponentType>> = {
   map: lazy(async () => ({ default: (await import('../map/MapPage.tsx')).MapPage })),
   partners: lazy(async () => ({ default: (await import('../partners/PartnersPage.tsx')).PartnersPage })),
   ratings: lazy(async () => ({ default: (await import('../ratings/RatingsPage.tsx')).RatingsPage })),
+  appraisal: lazy(async () => ({ default: (await import('../assessments/AppraisalPage.tsx')).AppraisalPage })),
   places: lazy(async () => ({ default: (await import('../posts/AtPlace.tsx')).AtPlace })),
   people: lazy(async () => ({ default: (await import('../posts/OfPerson.tsx')).OfPerson })),
   entries: lazy(async () => ({ default: (await import('../audit/Entries.tsx')).Entries })),

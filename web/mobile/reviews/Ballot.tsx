@@ -13,7 +13,7 @@ import { Page } from '../parts/Page.tsx'
 import { Sure } from '../parts/Sure.tsx'
 import { castBallot } from './ballot.ts'
 import type { Life } from './life.ts'
-import { gradeForOneself } from './ownLine.ts'
+import { ballotOf, gradeForOneself } from './ownLine.ts'
 import { type Grade, gradeOptions } from './words.ts'
 
 export function Ballot() {
@@ -66,7 +66,7 @@ function Paper({ organisationId, review }: PaperProps) {
   }
 
   function cast() {
-    run({ accountId, organisationId, year: review.year, memberId: member?.memberId ?? '', lines }).then(
+    run({ accountId, organisationId, year: review.year, rows: ballotOf(lines, member?.memberId ?? ''), people: lines.length + 1 }).then(
       () => {
         marked.delete(name)
         return navigate('/reviews', { replace: true })

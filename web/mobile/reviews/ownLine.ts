@@ -18,3 +18,9 @@ export function gradeForOneself(others: readonly Line[]): Grade | null {
   const [most] = others.toSorted((a, b) => times(b.grade) - times(a.grade))
   return most?.grade ?? null
 }
+
+/** The ballot as it is handed in: every member is on it, oneself too. */
+export const ballotOf = (others: readonly Line[], self: string): { memberId: string; grade: Grade }[] =>
+  [...others, { memberId: self, grade: gradeForOneself(others) }].flatMap(({ memberId, grade }) =>
+    grade === null ? [] : [{ memberId, grade }],
+  )

@@ -3,7 +3,8 @@ import { exportJWK, generateKeyPair } from 'jose'
 import { expect, test } from 'vitest'
 import { putBallot } from '#contract/ballots'
 import { grades } from '#contract/reviews'
-import { ballotOf, sealBallot } from './secrecy.ts'
+import { ballotOf } from './ownLine.ts'
+import { sealBallot } from './secrecy.ts'
 
 const people = Array.from({ length: 500 }, (_, n) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`)
 

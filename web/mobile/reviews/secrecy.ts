@@ -1,10 +1,9 @@
-/** What makes a ballot nobody's: a token that the platform cannot recognise, and a line for oneself like any other. */
+/** What makes a ballot nobody's: a token that the platform cannot recognise. */
 import { ristretto255_oprf } from '@noble/curves/ed25519.js'
 import { CompactEncrypt, importJWK } from 'jose'
 import { decode, encode } from 'jose/base64url'
 import type { z } from 'zod'
 import { aboutReview, type BallotRows } from '#contract/ballots'
-import { type Grade, gradeForOneself, type Line } from './ownLine.ts'
 
 interface Review {
   organisationId: string
@@ -56,12 +55,6 @@ export function tokenOf(
     return undefined
   }
 }
-
-/** The ballot as it is handed in: every member is on it, oneself too. */
-export const ballotOf = (others: readonly Line[], self: string): { memberId: string; grade: Grade }[] =>
-  [...others, { memberId: self, grade: gradeForOneself(others) }].flatMap(({ memberId, grade }) =>
-    grade === null ? [] : [{ memberId, grade }],
-  )
 
 /** Characters of the longest line, with its comma. */
 const lineLength = 82

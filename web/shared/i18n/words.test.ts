@@ -10,6 +10,7 @@ import { describe, expect, test } from 'vitest'
 const web = fileURLToPath(new URL('../..', import.meta.url))
 const files = [
   'shared',
+  'appraisal',
   'mobile',
   'console',
   'screen',

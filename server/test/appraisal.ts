@@ -1,0 +1,20 @@
+/** Votes in an appraisal of secretaries as the phone does, with the phone's own code. */
+import { putMyAppraisalToken } from '#contract/appraisals'
+import { boxOfAppraisal, getBox, putBallot } from '#contract/ballots'
+import { askForToken, sealBallot, tokenOf } from '../../web/mobile/reviews/secrecy.ts'
+import type { Person } from './person.ts'
+
+/** @param nobody somebody who has not signed in */
+export async function voteOnSecretaries(
+  voter: Person,
+  nobody: Person,
+  appraisal: { organisationId: string; year: string },
+  rows: Parameters<typeof sealBallot>[0],
+) {
+  const params = { ...appraisal, year: boxOfAppraisal(appraisal.year) }
+  const { publicKey, sealTo } = await nobody.call(getBox, { params })
+  const asking = askForToken(params, publicKey)
+  const token = tokenOf(params, asking, await voter.call(putMyAppraisalToken, { params: appraisal, body: { blinded: asking.blinded } }))
+  if (token === undefined) throw new Error('the platform used another key for this voter')
+  return nobody.call(putBallot, { params, body: { token, sealed: await sealBallot(rows, rows.length, sealTo) } })
+}

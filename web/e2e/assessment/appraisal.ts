@@ -1,0 +1,68 @@
+/** 述职评议: the office calls the secretaries, one writes on the phone, those who listen vote in secret, and each is told their own. */
+import { expect } from 'vitest'
+import { getAppraisal, putAppraisal, putComment } from '#contract/appraisals'
+import { voteOnSecretaries } from '../../../server/test/appraisal.ts'
+import { Person } from '../../../server/test/person.ts'
+import { inBothThemes } from '../faces.ts'
+import type { Stage } from '../life/stage.ts'
+
+interface Cast {
+  office: Person
+  secretary: Person
+  /** Five at least, none of them a secretary. */
+  voters: Person[]
+}
+
+export async function appraise(stage: Stage, { office, secretary, voters }: Cast, params: { organisationId: string; assessmentId: string }, year: number) {
+  const plan = { focus: '党建怎样促进公路养护和防汛抢通', meetsOn: stage.today(), voterIds: voters.map(({ memberId }) => memberId) }
+  const { reports } = await office.call(putAppraisal, { params, body: plan })
+  const own = reports.find(({ memberId }) => memberId === secretary.memberId) ?? expect.unreachable('the secretary does not report')
+
+  const phone = await stage.open(secretary, '/')
+  await phone.getByRole('link', { name: /写述职/ }).click()
+  await phone.getByLabel('述职', { exact: true }).fill('偏远道班的党课开得少。明年书记每季度到道班讲一次。')
+  await phone.getByRole('button', { name: '交述职' }).click()
+  await phone.getByText('已交。').waitFor()
+  await inBothThemes(phone, 'appraisal-report')
+
+  const desk = await stage.open(office, '/console', { size: 'console' })
+  await desk.getByRole('link', { name: /去开始/ }).click()
+  const step = async (name: string) => {
+    await desk.getByRole('button', { name }).click()
+    await desk.getByRole('group', { name }).getByRole('button', { name }).click()
+  }
+  await step('开始测评')
+  await desk.getByText('已有 0 人领票').waitFor()
+
+  const [first = office, ...others] = voters
+  const voting = await stage.open(first, '/')
+  await voting.getByRole('link', { name: /去投票/ }).click()
+  await voting.getByRole('group', { name: own.name, exact: true }).getByText('较好').click()
+  await inBothThemes(voting, 'appraisal-ballot')
+  await voting.getByRole('button', { name: '投进票箱' }).click()
+  await voting.getByRole('dialog').getByRole('button', { name: '投进票箱' }).click()
+  await voting.getByText('您已投票').waitFor()
+  const rows = reports.map(({ memberId }) => ({ memberId, grade: 'GOOD' as const }))
+  for (const voter of others) await voteOnSecretaries(voter, new Person(stage.house.app), { organisationId: params.organisationId, year: String(year) }, rows)
+
+  await step('截止计票')
+  await desk.getByRole('button', { name: '反馈给书记' }).waitFor()
+  await desk.getByRole('row', { name: own.unitName }).click()
+  await desk.getByLabel('点评').fill('问题找得实，道班党课要落到日子上。')
+  await desk.getByLabel('综合评价').selectOption({ label: '好' })
+  await desk.getByRole('button', { name: '保存' }).click()
+  await desk.getByRole('row', { name: own.unitName }).getByText('已写').waitFor()
+  await inBothThemes(desk, 'appraisal-console')
+  for (const { memberId, band, version } of (await office.call(getAppraisal, { params })).appraisal?.reports ?? []) {
+    const body = { remark: '', comment: '工作扎实，继续保持。', band: 'FAIRLY_GOOD' as const, version }
+    if (band === null) await office.call(putComment, { params: { ...params, secretaryId: memberId }, body })
+  }
+  await step('反馈给书记')
+  await desk.locator('[aria-current=step]').getByText('已反馈').waitFor()
+
+  await phone.reload()
+  await phone.getByText('综合评价：好').waitFor()
+  expect(await phone.locator('.appraisal-votes dd').allTextContents()).toEqual([`${others.length} 票`, '1 票', '0 票', '0 票'])
+  await inBothThemes(phone, 'appraisal-result')
+  await Promise.all([phone, desk, voting].map((page) => page.context().close()))
+}
