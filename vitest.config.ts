@@ -20,7 +20,7 @@ const gates = [
 ]
 
 /** What the issues ask to see from end to end, and the weight of the first visit. Everything else in a browser is `pages` (docs/adr/0033). */
-const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,bundle}.test.ts']
+const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,video,bundle}.test.ts']
 
 const inBrowser = {
   globalSetup: [postgres, './web/e2e/demo.setup.ts'],
@@ -76,6 +76,8 @@ export default defineConfig({
         },
       },
       { test: { name: 'stories', include: stories, ...inBrowser } },
+      // Needs Debian's `janus`, and neither database nor pages.
+      { test: { name: 'janus', include: ['web/e2e/video.test.ts'], ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } } },
       { test: { name: 'pages', include: ['web/e2e/**/*.test.ts'], exclude: [...outside, ...stories], ...inBrowser } },
     ],
   },

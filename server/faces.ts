@@ -29,6 +29,16 @@ const policy = (nonce: string) =>
     "frame-ancestors 'none'",
   ].join('; ')
 
+/** `connect-src 'self'` lets the WebSocket of video rooms pass, and to share a screen is allowed to one's own pages without a word here. */
+export const pageHeaders = (nonce: string): Record<string, string> => ({
+  'content-security-policy': policy(nonce),
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'same-origin',
+  'permissions-policy': 'geolocation=(), microphone=(self), camera=(self)',
+  'cache-control': 'no-cache',
+  'content-type': 'text/html; charset=utf-8',
+})
+
 /** Adds the pages to the server. @param dist folder of the build */
 export async function serveFaces(app: App, dist: string): Promise<void> {
   await app.register(fastifyStatic, {
@@ -58,13 +68,6 @@ export async function serveFaces(app: App, dist: string): Promise<void> {
     // The dot of `/services/life.birth` is part of a code, and names no file.
     if (notPages.test(path) || /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i.test(path)) return reply.callNotFound()
     const { html, nonce } = (others.get(path.split('/')[1]) ?? phone)()
-    return reply
-      .header('content-security-policy', policy(nonce))
-      .header('x-content-type-options', 'nosniff')
-      .header('referrer-policy', 'same-origin')
-      .header('permissions-policy', 'geolocation=(), microphone=(self), camera=(self)')
-      .header('cache-control', 'no-cache')
-      .type('text/html; charset=utf-8')
-      .send(html)
+    return reply.headers(pageHeaders(nonce)).send(html)
   })
 }

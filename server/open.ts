@@ -82,6 +82,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
     proxies: config.proxies,
     webhookOrigins: config.webhookOrigins,
     metricsToken: config.metricsToken,
+    video: config.video,
     logLevel: config.logLevel,
   })
   addDocs(house.app, readOpenapi())

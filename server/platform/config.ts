@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { tmpdir } from 'node:os'
 import { z } from 'zod'
+import type { VideoSettings } from '#video'
 
 const Environment = z.object({
   PORT: z
@@ -53,6 +54,26 @@ const Environment = z.object({
     .string()
     .regex(/^[A-Za-z0-9+/]{59}=$/, 'must be the key that npm run witness prints')
     .optional(),
+  VIDEO_PORT: z
+    .string()
+    .refine((text) => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65535, 'must be a number from 1 to 65535')
+    .transform(Number)
+    .optional(),
+  VIDEO_ADDRESS: z
+    .string()
+    .refine((text) => isIP(text) !== 0, 'must be an address such as 203.0.113.7')
+    .optional(),
+  JANUS_URL: z.url({ protocol: /^wss?$/, error: 'must be an address such as ws://127.0.0.1:8188' }).optional(),
+  JANUS_SECRET: z.string().min(16, 'must have at least 16 characters').optional(),
+  TURN_URLS: z
+    .string()
+    .transform((text) => text.split(',').map((part) => part.trim()))
+    .refine(
+      (parts) => parts.every((part) => /^turns?:[\w.[\]:-]+(\?transport=(udp|tcp))?$/.test(part)),
+      'must be addresses such as turn:turn.example:3478,turns:turn.example:443?transport=tcp',
+    )
+    .optional(),
+  TURN_SECRET: z.string().min(16, 'must have at least 16 characters').optional(),
   WEB_DIST: z.string().min(1).optional(),
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'silent']).default('info'),
   // A word that is nearly right must not open what production closes.
@@ -90,6 +111,8 @@ export interface Config {
   webhookOrigins: readonly string[]
   /** Where the audit is witnessed, and by which key that one is known; undefined: a witness is started beside the platform. */
   witness: { url: string; publicKey: string } | undefined
+  /** Which engine carries video rooms, and how pages reach it. */
+  video: VideoSettings
   /** Pages built elsewhere; undefined: they are built at the start. */
   webDist: string | undefined
   logLevel: string
@@ -125,6 +148,13 @@ export function readConfig(environment: Record<string, string | undefined>): Con
   if ((e.WITNESS_URL === undefined) !== (e.WITNESS_KEY === undefined)) {
     throw new Error('WITNESS_URL 和 WITNESS_KEY 要一起设置 / WITNESS_URL and WITNESS_KEY belong together; npm run witness prints both')
   }
+  for (const [one, other] of [
+    ['JANUS_URL', 'JANUS_SECRET'],
+    ['TURN_URLS', 'TURN_SECRET'],
+  ] as const) {
+    if ((e[one] === undefined) !== (e[other] === undefined))
+      throw new Error(`${one} 和 ${other} 要一起设置 / ${one} and ${other} belong together`)
+  }
   return {
     port: e.PORT,
     host: e.HOST,
@@ -140,6 +170,12 @@ export function readConfig(environment: Record<string, string | undefined>): Con
     smsUrl: e.SMS_URL,
     webhookOrigins: e.WEBHOOK_ORIGINS,
     witness: e.WITNESS_URL === undefined || e.WITNESS_KEY === undefined ? undefined : { url: e.WITNESS_URL, publicKey: e.WITNESS_KEY },
+    video: {
+      port: e.VIDEO_PORT,
+      address: e.VIDEO_ADDRESS,
+      janus: e.JANUS_URL === undefined || e.JANUS_SECRET === undefined ? undefined : { url: e.JANUS_URL, secret: e.JANUS_SECRET },
+      relay: e.TURN_URLS === undefined || e.TURN_SECRET === undefined ? undefined : { urls: e.TURN_URLS, secret: e.TURN_SECRET },
+    },
     webDist: e.WEB_DIST,
     logLevel: e.LOG_LEVEL,
     clock: e.CLOCK,

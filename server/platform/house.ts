@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import type { FastifyInstance } from 'fastify'
 import type { DestinationStream, Logger } from 'pino'
 import type { Operation } from '#contract/operation'
+import { Video, type VideoSettings } from '#video'
 import { AuditWatch } from './auditWatch.ts'
 import { transact } from './transact.ts'
 import { openPool, type Pool, sql } from './database.ts'
@@ -12,6 +13,7 @@ import { Files } from './files.ts'
 import { type FindNodes, RememberedHierarchy } from './hierarchy.ts'
 import { buildHttp } from './http.ts'
 import { Identity } from './identity.ts'
+import { openIntercom } from './intercom.ts'
 import { type Job, runJobs } from './jobs.ts'
 import { tasksOfAll } from './tasks.ts'
 import { openLog } from './log.ts'
@@ -55,6 +57,8 @@ export interface HouseOptions {
   webhookOrigins?: readonly string[]
   /** Who asks for the metrics says this word; without one they are closed. */
   metricsToken?: string | undefined
+  /** Default: the built-in engine on any free port. */
+  video?: VideoSettings
   logLevel?: string
   /** Where the log goes; default: standard output. */
   logTo?: DestinationStream
@@ -102,6 +106,9 @@ export async function openHouse(options: HouseOptions): Promise<House> {
   const unfollow = options.keyFile === undefined ? () => {} : options.secrets.follow(options.keyFile, log)
   const { witness } = options
   const audit = witness === undefined ? undefined : new AuditWatch(jobsPool, witness, options.secrets, log)
+  const intercom = openIntercom(options.url, 'video')
+  const sign = (text: string) => options.secrets.passing('video', text)
+  const video = new Video({ folder: join(options.dataDir, 'video'), sign, log, settings: options.video, intercom })
   const services: Services = {
     identity,
     audit,
@@ -109,6 +116,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     performTogether,
     secrets: options.secrets,
     files: new Files(join(options.dataDir, 'files')),
+    video,
     metrics,
     hierarchy,
     outgoing,
@@ -151,6 +159,8 @@ export async function openHouse(options: HouseOptions): Promise<House> {
   const projections = modules.flatMap((m) => m.projections ?? [])
   const jobs = [...ownJobs(options, services), outgoing.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
   health(app, pool, metrics, projections, options.metricsToken)
+  const ours = new Origin(app, options.publicUrl)
+  app.addHook('onListen', async () => video.serve(app.server, (origin, host) => ours.includes(origin, host)))
   const running: { stop(): Promise<void> }[] = []
   const beside = await Promise.all(modules.flatMap((m) => m.whileOpen?.(services) ?? []))
   app.addHook('onListen', async () => void beside.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))
@@ -170,10 +180,12 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     },
     async close() {
       unfollow()
+      // First: modules still hear who has left.
+      await video.stop()
       for (const stop of beside) stop()
       await app.close()
       for (const part of running) await part.stop()
-      await Promise.all([pool.end(), strangersPool.end(), jobsPool.end()])
+      await Promise.all([pool.end(), strangersPool.end(), jobsPool.end(), intercom.close()])
     },
   }
 }

@@ -1,4 +1,5 @@
 /** What a module brings to the house. A module that is not in `server/modules.ts` does not exist. */
+import type { VideoEngine } from '#video'
 import type { AuditWatch } from './auditWatch.ts'
 import type { Context } from './context.ts'
 import type { Handled } from './handle.ts'
@@ -25,6 +26,8 @@ export interface Services {
   audit: AuditWatch | undefined
   secrets: Secrets
   files: Files
+  /** Rooms with sound and picture. */
+  video: VideoEngine
   metrics: Metrics
   hierarchy: Hierarchy
   /** Text messages, written with the act they belong to. */

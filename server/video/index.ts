@@ -1,2 +1,3 @@
 /** The door of video rooms (README.md). */
 export type { Grant, OpenRoom, VideoEngine, VideoEvent } from './engine.ts'
+export { type Intercom, Video, type VideoSettings } from './video.ts'

@@ -1,0 +1,153 @@
+/**
+ * Somebody in a video room without a browser: real signalling, ICE and SRTP, and as many packets as a camera at 360p and a voice make. Nothing is
+ * encoded or decoded: the picture is one grey frame, the sound silence, both filled up. It asks for nothing again and does not reconnect.
+ */
+import { randomInt } from 'node:crypto'
+import { Audio, PeerConnection, type Track, Video } from 'node-datachannel'
+import { WebSocket } from 'ws'
+import type { Ending, FromPage, Participant, ToPage } from '#contract/video'
+
+export interface LightClient {
+  /** As last told, itself among them. */
+  participants: Participant[]
+  /** Packets by the key of who sent them. */
+  received: Map<string, { sound: number; picture: number }>
+  messages: { from: string | null; data: unknown }[]
+  /** Milliseconds that the last packets of sound took from other light clients of this process. */
+  delays: number[]
+  /** Resolves when its line is closed; undefined: without a word why. */
+  ended: Promise<Ending | undefined>
+  tell(message: FromPage): void
+  /** @param how `vanish`: without a word, as a line that drops */
+  leave(how?: 'vanish'): Promise<void>
+}
+
+/** A key frame of VP8, 160 × 90. */
+const grey = Buffer.from('sAUAnQEqoABaAABHCIWFiIWEiAICAnWqAgZ5k+CGqpNdxDqqTXcQ6qk13EOqpNdxDqqTXcQYAP7yiH/V2J8KEE/jebzWrEA=', 'base64')
+const silence = Buffer.from([0xf8, 0xff, 0xfe])
+/** Sound, large and small picture: a frame every so many milliseconds, in so many packets of so many bytes. */
+const shapes = [
+  { every: 20, packets: 1, bytes: 80, type: 111, ticks: 48 },
+  { every: 1000 / 15, packets: 4, bytes: 1100, type: 96, ticks: 90 },
+  { every: 125, packets: 1, bytes: 1100, type: 96, ticks: 90 },
+] as const
+
+/** @returns sends what is due by now */
+function sender(track: Track, ssrc: number, { every, packets, bytes, type, ticks }: (typeof shapes)[number]): () => void {
+  let [sequence, due] = [randomInt(0x10000), performance.now()]
+  return () => {
+    const now = performance.now()
+    for (due = Math.max(due, now - 500); due <= now && track.isOpen(); due += every)
+      for (let i = 0; i < packets; i++) {
+        const packet = Buffer.alloc(12 + bytes)
+        packet.writeUInt16BE(0x8000 | type | (type === 96 && i === packets - 1 ? 0x80 : 0))
+        packet.writeUInt16BE(sequence++ & 0xffff, 2)
+        packet.writeUInt32BE(Math.round(due * ticks) >>> 0, 4)
+        packet.writeUInt32BE(ssrc, 8)
+        if (type === 111) packet.set(silence, 12)
+        else if (i === 0) packet.set([0x10, ...grey], 12)
+        if (type === 111) packet.writeDoubleBE(now, packet.length - 8)
+        try {
+          track.sendMessageBinary(packet)
+        } catch {
+          // It is being closed.
+        }
+      }
+  }
+}
+
+/**
+ * Resolves when it is in the room and, if it may, sends.
+ * @param url of the house, which listens @throws Error when it is not let in
+ */
+export async function joinLightly(url: string, grant: string): Promise<LightClient> {
+  const socket = new WebSocket(`${url.replace('http', 'ws')}/api/video/${grant.split('.')[0]}`)
+  const connections: PeerConnection[] = []
+  const tracks: Track[] = []
+  const [entered, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<Ending | undefined>()]
+  let ending: Ending | undefined
+  let mids: Record<string, string> = {}
+  let taken = [true, false, false]
+  let down: PeerConnection | undefined
+  let timer: NodeJS.Timeout | undefined
+  const client: LightClient = {
+    participants: [],
+    received: new Map(),
+    messages: [],
+    delays: [],
+    ended: ended.promise,
+    tell: (message) => socket.send(JSON.stringify(message), () => {}),
+    async leave(how) {
+      if (how === 'vanish') socket.terminate()
+      else socket.close(1000)
+      await ended.promise
+    },
+  }
+
+  function connect(): PeerConnection {
+    const connection = new PeerConnection('light', { iceServers: [], disableAutoNegotiation: true })
+    connection.onLocalDescription((sdp, type) => client.tell({ type: type === 'offer' ? 'offer' : 'answer', sdp }))
+    connections.push(connection)
+    return connection
+  }
+
+  function publish(): void {
+    const up = connect()
+    const senders = shapes.map((shape, mid) => {
+      const media = mid === 0 ? new Audio('0', 'SendOnly') : new Video(String(mid), 'SendOnly')
+      if ('addOpusCodec' in media) media.addOpusCodec(shape.type)
+      else media.addVP8Codec(shape.type)
+      const ssrc = randomInt(2, 2 ** 32)
+      media.addSSRC(ssrc, 'light', 'light', String(mid))
+      const track = up.addTrack(media)
+      tracks.push(track)
+      return sender(track, ssrc, shape)
+    })
+    up.onStateChange((state) => state === 'connected' && entered.resolve())
+    up.setLocalDescription('offer')
+    timer = setInterval(() => senders.forEach((send, i) => taken[i] === true && send()), 20)
+    client.tell({ type: 'self', isMuted: false, shows: 'camera', signs: {} })
+  }
+
+  function count(track: Track): void {
+    const [mid, kind] = [track.mid(), track.type() === 'audio' ? 'sound' : 'picture'] as const
+    tracks.push(track)
+    track.onMessage((packet) => {
+      const from = mids[mid]
+      if (from === undefined || ((packet[1] ?? 0) >= 192 && (packet[1] ?? 0) <= 223)) return
+      const counted = client.received.get(from) ?? { sound: 0, picture: 0 }
+      client.received.set(from, counted)
+      counted[kind] += 1
+      if (kind === 'sound' && packet.length >= 12 + shapes[0].bytes)
+        client.delays[counted.sound % 200] = performance.now() - packet.readDoubleBE(packet.length - 8)
+    })
+  }
+
+  function hear(message: ToPage): void {
+    if (message.type === 'ping') client.tell({ type: 'pong' })
+    if (message.type === 'welcome') (message.mayPublish ? publish : entered.resolve)()
+    if (message.type === 'answer') connections[0]?.setRemoteDescription(message.sdp, 'answer')
+    if (message.type === 'participants') client.participants = message.all
+    if (message.type === 'taken') taken = [true, message.large, message.small]
+    if (message.type === 'message') client.messages.push({ from: message.from, data: message.data })
+    if (message.type === 'end') ending = message.why
+    if (message.type !== 'down') return
+    mids = message.mids
+    if (message.sdp === undefined) return
+    if (down === undefined) (down = connect()).onTrack(count)
+    down.setRemoteDescription(message.sdp, 'offer')
+    down.setLocalDescription('answer')
+  }
+
+  socket.on('open', () => client.tell({ type: 'hello', grant }))
+  socket.on('message', (data: Buffer) => hear(JSON.parse(data.toString()) as ToPage))
+  socket.on('error', entered.reject)
+  socket.on('close', () => {
+    clearInterval(timer)
+    for (const part of [...tracks, ...connections]) part.close()
+    entered.reject(new Error(`not let in: ${ending ?? 'no reason given'}`))
+    ended.resolve(ending)
+  })
+  await entered.promise
+  return client
+}

@@ -1,0 +1,17 @@
+/** A web process that serves video rooms and nothing else, to be killed: `videoServer.ts <data folder of a house> <milliseconds its clock is ahead>`. It tells its address, then its child. */
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import { pino } from 'pino'
+import { readSecrets, setClock } from '#platform'
+import { Video } from '#video'
+
+const dataDir = process.argv[2] ?? ''
+setClock(new Date(Date.now() + Number(process.argv[3])))
+const secrets = readSecrets(undefined, dataDir)
+const video = new Video({ folder: join(dataDir, 'video'), sign: (text) => secrets.passing('video', text), log: pino({ level: 'error' }) })
+const server = createServer()
+video.serve(server, () => false)
+server.listen(0, '127.0.0.1', () => process.send?.(`http://127.0.0.1:${(server.address() as AddressInfo).port}`))
+process.on('message', () => process.send?.(video.pid ?? 0))
+process.on('disconnect', () => process.exit())

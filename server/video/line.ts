@@ -1,0 +1,99 @@
+/** The WebSocket of one page: what it may say, how often, and when it counts as gone. */
+import type { WebSocket } from 'ws'
+import { z } from 'zod'
+import type { FromPage, ToPage } from '#contract/video'
+import type { Page, Room, Seat } from './room.ts'
+
+const within = (characters: number) => (value: unknown) => (JSON.stringify(value) ?? '').length <= characters
+
+const Message: z.ZodType<FromPage> = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('hello'), grant: z.string().max(3000) }),
+  z.object({ type: z.literal('pong') }),
+  z.object({ type: z.literal('offer'), sdp: z.string() }),
+  z.object({ type: z.literal('answer'), sdp: z.string() }),
+  z.object({
+    type: z.literal('self'),
+    isMuted: z.boolean(),
+    shows: z.enum(['camera', 'screen', 'document']).nullable(),
+    signs: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])).refine(within(1000)),
+  }),
+  z.object({ type: z.literal('want'), large: z.array(z.string().max(100)).max(30).nullable(), line: z.enum(['good', 'poor', 'sound']) }),
+  z.object({ type: z.literal('say'), data: z.unknown().refine(within(2000)) }),
+])
+
+/** In a second: words to the others beyond it are dropped; whoever says more of anything is cut off. */
+const most = { words: 5, messages: 60 }
+/** Seconds without an answer after which a page is gone: ICE would take thirty. While its packets still come, only TCP is slow. */
+const patience = { silent: 4, flowing: 30, forHello: 10 }
+const mostUnsentBytes = 4 * 2 ** 20
+
+export interface LineParts {
+  /** Lets the page in, or hangs up. */
+  admit(grant: string, page: Page & { isOpen: boolean }): Promise<{ room: Room; seat: Seat } | undefined>
+  isFlowing(seat: Seat): boolean
+  /** Once: it was let in, or is gone. */
+  settled(): void
+}
+
+function read(data: Buffer): FromPage | undefined {
+  try {
+    return Message.parse(JSON.parse(data.toString()))
+  } catch {
+    return undefined
+  }
+}
+
+export function serveLine(socket: WebSocket, parts: LineParts): void {
+  const page = {
+    isOpen: true,
+    tell: (message: ToPage) => (socket.bufferedAmount > mostUnsentBytes ? socket.terminate() : socket.send(JSON.stringify(message))),
+    hangUp() {
+      page.isOpen = false
+      socket.close()
+      setTimeout(() => socket.terminate(), 2000).unref()
+    },
+  }
+  let admitted: { room: Room; seat: Seat } | undefined
+  let hasSaidHello = false
+  let said = { words: 0, messages: 0 }
+  // Counted in beats and not by the clock: when this process stands still, nobody is gone for that.
+  let silent = 0
+  let heardAt = Date.now()
+
+  const lose = () => (admitted === undefined ? page.hangUp() : admitted.room.leave(admitted.seat, 'lost', heardAt))
+
+  const beat = setInterval(() => {
+    said = { words: 0, messages: 0 }
+    silent += 1
+    if (admitted === undefined) return void (silent >= patience.forHello && lose())
+    const isFlowing = parts.isFlowing(admitted.seat)
+    if (isFlowing) heardAt = Date.now()
+    if (silent >= (isFlowing ? patience.flowing : patience.silent) || Date.now() > (admitted.seat.granted.until ?? Infinity)) lose()
+    else page.tell({ type: 'ping' })
+  }, 1000)
+
+  async function hello(grant: string): Promise<void> {
+    hasSaidHello = true
+    admitted = await parts.admit(grant, page)
+    silent = 0
+    if (admitted !== undefined) parts.settled()
+  }
+
+  socket.on('message', (data: Buffer) => {
+    if (++said.messages > most.messages) return lose()
+    const message = read(data)
+    if (admitted === undefined) return message?.type === 'hello' && !hasSaidHello ? void hello(message.grant) : lose()
+    silent = 0
+    heardAt = Date.now()
+    if (message !== undefined && (message.type !== 'say' || ++said.words <= most.words)) admitted.room.hear(admitted.seat, message)
+  })
+  socket.on('error', () => {})
+  socket.on('close', (code) => {
+    clearInterval(beat)
+    page.isOpen = false
+    if (admitted === undefined) parts.settled()
+    // 1000: by the button. 1001: the page was closed.
+    else if (code === 1000 || code === 1001) admitted.room.leave(admitted.seat, 'left')
+    else lose()
+  })
+}

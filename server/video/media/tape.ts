@@ -1,0 +1,84 @@
+/**
+ * A recording while it runs: packets as they came, appended twice a second, so that whatever is killed, the file is good up to there.
+ * An entry is: kind (1 byte) · milliseconds since the start (4) · length (2) · the RTP packet. webm.ts makes something that plays of it.
+ */
+import { createReadStream, createWriteStream, type WriteStream } from 'node:fs'
+import { payloadOf, readVp8 } from './rtp.ts'
+
+/** `time` has no packet: it says that the recording still ran. */
+const entryKinds = ['time', 'sound', 'large'] as const
+const head = 7
+/** A player can jump only to a key frame, and a picture that lost a packet stands until the next. */
+const keyFrameMilliseconds = 5000
+
+export interface Entry {
+  kind: (typeof entryKinds)[number]
+  at: number
+  packet: Buffer
+}
+
+export class Tape {
+  readonly #file: WriteStream
+  readonly #began = performance.now()
+  readonly #timer: NodeJS.Timeout
+  #waiting: Buffer[] = []
+  #keyFrameAt = -Infinity
+  #hasEnded = false
+
+  constructor(path: string, askKeyFrame: () => void, onError: (error: Error) => void) {
+    this.#file = createWriteStream(path, { mode: 0o600 }).on('error', onError)
+    const tick = () => {
+      if (performance.now() - this.#keyFrameAt > keyFrameMilliseconds) askKeyFrame()
+      this.#write()
+    }
+    this.#timer = setInterval(tick, 500)
+    tick()
+  }
+
+  take(kind: Entry['kind'], packet: Buffer): void {
+    if (this.#hasEnded) return
+    const now = performance.now()
+    if (kind === 'large' && readVp8(payloadOf(packet)).beginsKeyFrame) this.#keyFrameAt = now
+    const entry = Buffer.allocUnsafe(head + packet.length)
+    entry.writeUInt8(entryKinds.indexOf(kind))
+    entry.writeUInt32BE(Math.round(now - this.#began), 1)
+    entry.writeUInt16BE(packet.length, 5)
+    packet.copy(entry, head)
+    this.#waiting.push(entry)
+  }
+
+  #write(): void {
+    this.take('time', Buffer.alloc(0))
+    this.#file.write(Buffer.concat(this.#waiting))
+    this.#waiting = []
+  }
+
+  end(): Promise<void> {
+    clearInterval(this.#timer)
+    this.#write()
+    this.#hasEnded = true
+    return new Promise((done) => this.#file.end(() => done()))
+  }
+}
+
+/** The entries of a tape, some at a time; one that was cut short is left out. */
+export async function* readTape(path: string): AsyncGenerator<Entry[]> {
+  let rest = Buffer.alloc(0)
+  for await (const chunk of createReadStream(path, { highWaterMark: 2 ** 20 }) as AsyncIterable<Buffer>) {
+    const bytes = Buffer.concat([rest, chunk])
+    const entries: Entry[] = []
+    let at = 0
+    while (at + head <= bytes.length) {
+      const end = at + head + bytes.readUInt16BE(at + 5)
+      if (end > bytes.length) break
+      entries.push({
+        kind: entryKinds[bytes.readUInt8(at)] ?? 'time',
+        at: bytes.readUInt32BE(at + 1),
+        packet: bytes.subarray(at + head, end),
+      })
+      at = end
+    }
+    rest = bytes.subarray(at)
+    yield entries
+  }
+}

@@ -1,0 +1,183 @@
+/** What one page sends: three streams, each mended where packets were lost, and handed to whoever takes it. */
+import { Audio, Video } from 'node-datachannel'
+import type { Kind } from './orders.ts'
+import type { Peer } from './peer.ts'
+import { arrivalReport, partsOf, rtcp, types } from './rtcp.ts'
+import { extensionOf, isRtcp, payloadOf, readVp8, unwrap } from './rtp.ts'
+import { sectionsOfOffer } from './sdp.ts'
+
+/** Its header in `bytes` is written over for each who takes it; what it came with stands beside. */
+export interface Packet {
+  bytes: Buffer
+  /** The sequence number, counted on beyond 16 bits. */
+  index: number
+  time: number
+  /** A stream can be taken up from here. */
+  isEntry: boolean
+  pictureId: number
+  /** Where that stands in `bytes`; 0: nowhere. */
+  pictureIdAt: number
+}
+
+export interface Taker {
+  take(packet: Packet): void
+  /** The sender's clock (NTP, two words) at an RTP time: with it sound and picture stay together. */
+  takeClock?(seconds: number, fraction: number, time: number): void
+}
+
+/** Packets kept for whoever asks again: some seconds. */
+const kept = 512
+const askAgain = { milliseconds: 50, times: 10 }
+const keyFrameMilliseconds = 500
+/** Five times what a page sends; more would be multiplied by everybody in the room. */
+const mostPacketsASecond = 600
+const arrivalsExtension = 'http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01'
+
+export class Stream {
+  readonly takers = new Set<Taker>()
+  readonly #isSound: boolean
+  readonly #send: (packet: Buffer) => void
+  readonly #packets: (Packet | undefined)[] = Array.from({ length: kept })
+  readonly #missing = new Map<number, { askedAt: number; times: number }>()
+  #ssrc = 0
+  #highest = -1
+  #reported = { highest: -1, lost: 0 }
+  #received = 0
+  #clock = { middle: 0, at: 0 }
+  #keyFrame = { isWanted: false, askedAt: -Infinity }
+
+  constructor(isSound: boolean, send: (packet: Buffer) => void) {
+    this.#isSound = isSound
+    this.#send = send
+  }
+
+  find(index: number): Packet | undefined {
+    const packet = this.#packets[index % kept]
+    return packet?.index === index ? packet : undefined
+  }
+
+  /** However many ask, the page is asked twice a second at most. */
+  askKeyFrame(): void {
+    this.#keyFrame.isWanted = !this.#isSound
+  }
+
+  arrive(bytes: Buffer): void {
+    if (this.#received >= mostPacketsASecond) return
+    this.#ssrc = bytes.readUInt32BE(8)
+    if (this.#highest < 0) this.#highest = this.#reported.highest = 0xffff + bytes.readUInt16BE(2)
+    const index = unwrap(bytes.readUInt16BE(2), this.#highest)
+    if (index <= this.#highest - kept || this.find(index) !== undefined) return
+    this.#received += 1
+    if (index - this.#highest < 100)
+      for (let lost = this.#highest + 1; lost < index; lost++) this.#missing.set(lost, { askedAt: 0, times: 0 })
+    this.#missing.delete(index)
+    this.#highest = Math.max(this.#highest, index)
+    const packet = { bytes, index, time: bytes.readUInt32BE(4), isEntry: this.#isSound, pictureId: 0, pictureIdAt: 0 }
+    if (!this.#isSound) {
+      const payload = payloadOf(bytes)
+      const { beginsKeyFrame, pictureIdAt } = readVp8(payload)
+      packet.isEntry = beginsKeyFrame
+      if (beginsKeyFrame) this.#keyFrame.isWanted = false
+      if (pictureIdAt > 0 && payload.length >= 4) {
+        packet.pictureIdAt = payload.byteOffset - bytes.byteOffset + pictureIdAt
+        packet.pictureId = payload.readUInt16BE(pictureIdAt) & 0x7fff
+      }
+    }
+    this.#packets[index % kept] = packet
+    for (const taker of this.takers) taker.take(packet)
+  }
+
+  hear(compound: Buffer, now: number): void {
+    for (const { type, part } of partsOf(compound)) {
+      if (type !== types.senderReport || part.length < 28 || part.readUInt32BE(4) !== this.#ssrc) continue
+      this.#clock = { middle: part.readUInt32BE(10), at: now }
+      for (const taker of this.takers) taker.takeClock?.(part.readUInt32BE(8), part.readUInt32BE(12), part.readUInt32BE(16))
+    }
+  }
+
+  /** Asks for what is missing. */
+  mend(now: number): void {
+    if (this.#keyFrame.isWanted && this.#highest >= 0 && now - this.#keyFrame.askedAt >= keyFrameMilliseconds) {
+      this.#keyFrame = { isWanted: false, askedAt: now }
+      this.#send(rtcp(types.payload, 1, [1, this.#ssrc]))
+    }
+    if (this.#missing.size === 0) return
+    const asked: number[] = []
+    for (const [index, missing] of this.#missing) {
+      if (missing.times >= askAgain.times || index <= this.#highest - kept) this.#missing.delete(index)
+      else if (now - missing.askedAt >= askAgain.milliseconds && asked.length < 200) {
+        this.#missing.set(index, { askedAt: now, times: missing.times + 1 })
+        asked.push(index << 16)
+      }
+    }
+    if (asked.length > 0) this.#send(rtcp(types.transport, 1, [1, this.#ssrc, ...asked]))
+  }
+
+  /** Once a second: how much was lost, and by when the page knows how long the way is. */
+  report(now: number): void {
+    if (this.#received === 0) return
+    const expected = this.#highest - this.#reported.highest
+    const lost = Math.max(0, expected - this.#received)
+    this.#reported = { highest: this.#highest, lost: this.#reported.lost + lost }
+    this.#received = 0
+    const losses = (Math.min(255, Math.floor((256 * lost) / Math.max(1, expected))) << 24) | (this.#reported.lost & 0x7fffff)
+    const since = this.#clock.middle === 0 ? 0 : Math.round((now - this.#clock.at) * 65.536)
+    this.#send(rtcp(types.receiverReport, 1, [1, this.#ssrc, losses, this.#highest - 0x10000, 0, this.#clock.middle, since]))
+  }
+}
+
+export class Up {
+  readonly peer: Peer
+  readonly streams: Record<Kind, Stream>
+  heardAt = -Infinity
+  #send: (packet: Buffer) => void = () => {}
+  /** What came since the page was last told, by the number that runs over all three streams. */
+  #arrivals = { ssrc: 0, count: 0, first: -1, times: [] as (number | undefined)[] }
+
+  /** @throws Error when the offer is not that of our pages */
+  constructor(peer: Peer, offer: string) {
+    this.peer = peer
+    const [sound, large, small] = sectionsOfOffer(offer).map((section, i) => this.#accept(section, i === 0)) as [Stream, Stream, Stream]
+    this.streams = { sound, large, small }
+    peer.take(offer, 'offer')
+  }
+
+  #accept({ mid, type, text }: { mid: string; type: number; text: string }, isSound: boolean): Stream {
+    const media = isSound ? new Audio(mid, 'RecvOnly') : new Video(mid, 'RecvOnly')
+    if ('addOpusCodec' in media) media.addOpusCodec(type)
+    else media.addVP8Codec(type)
+    const extension = Number(/^a=extmap:(\d+) \S+transport-wide-cc-extensions-01/m.exec(text)?.[1] ?? 0)
+    if (extension > 0)
+      for (const line of [`a=extmap:${extension} ${arrivalsExtension}`, `a=rtcp-fb:${type} transport-cc`]) media.parseSdpLine(line)
+    const send = this.peer.add(media, (packet) => {
+      const now = performance.now()
+      if (isRtcp(packet)) return stream.hear(packet, now)
+      if (packet.length < 12) return
+      this.heardAt = now
+      const number = extension > 0 ? extensionOf(packet, extension) : undefined
+      if (number !== undefined) this.#note(number, packet.readUInt32BE(8), now)
+      stream.arrive(packet)
+    })
+    const stream = new Stream(isSound, send)
+    this.#send = send
+    return stream
+  }
+
+  #note(number: number, ssrc: number, now: number): void {
+    const arrivals = this.#arrivals
+    const place = (number - arrivals.first) & 0xffff
+    // One that comes after it was called lost stays so; after a long gap counting begins anew.
+    if (arrivals.first >= 0 && place > 0xffff - 1000) return
+    if (arrivals.first < 0 || place >= 400) Object.assign(arrivals, { first: number, times: [now] })
+    else arrivals.times[place] = now
+    arrivals.ssrc = ssrc
+  }
+
+  /** Ten times a second. */
+  reportArrivals(): void {
+    const { ssrc, count, first, times } = this.#arrivals
+    if (times.length === 0) return
+    this.#send(arrivalReport(ssrc, count, first, [...times]))
+    this.#arrivals = { ssrc, count: count + 1, first: (first + times.length) & 0xffff, times: [] }
+  }
+}

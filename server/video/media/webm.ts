@@ -1,0 +1,169 @@
+/** Makes WebM of a tape, in a thread of its own. Nothing is encoded: packets are put in order, and where no sound came there is silence. */
+import { parentPort, workerData } from 'node:worker_threads'
+import { EncodedAudioPacketSource, EncodedPacket, EncodedVideoPacketSource, FilePathTarget, Output, WebMOutputFormat } from 'mediabunny'
+import { payloadOf, readVp8, unwrap } from './rtp.ts'
+import { readTape } from './tape.ts'
+
+export interface Written {
+  seconds: number
+  hasPicture: boolean
+}
+
+interface Placed {
+  index: number
+  /** Milliseconds into the recording. */
+  at: number
+  isLast: boolean
+  payload: Buffer
+}
+
+/** A lost packet that was sent again has come by then. */
+const patienceMilliseconds = 1500
+/** 20 ms of it in Opus. */
+const silence = Buffer.from([0xf8, 0xff, 0xfe])
+/** Source: RFC 7845, 5.1: version 1, two channels, nothing to skip, 48 kHz. */
+const opusHead = Buffer.concat([Buffer.from('OpusHead'), Buffer.from([1, 2, 0, 0, 0x80, 0xbb, 0, 0, 0, 0, 0])])
+
+/** Puts the packets of one stream in order, and in time: by the sender's clock, set by the packet that was quickest. */
+class Sorter {
+  readonly #ticks: number
+  #waiting: (Placed & { cameAt: number })[] = []
+  #newest: { index: number; time: number; at: number } | undefined
+  #given = -Infinity
+
+  /** @param ticks of the RTP clock in a millisecond */
+  constructor(ticks: number) {
+    this.#ticks = ticks
+  }
+
+  add(packet: Buffer, cameAt: number): void {
+    if (packet.length < 12) return
+    const [sequence, time] = [packet.readUInt16BE(2), packet.readUInt32BE(4)]
+    const newest = this.#newest ?? { index: sequence - 1, time, at: cameAt }
+    const index = unwrap(sequence, newest.index)
+    const payload = payloadOf(packet)
+    let at = Math.min(cameAt, newest.at + ((time - newest.time) | 0) / this.#ticks)
+    // Its clock stood still, or there was none of it for a while.
+    if (index > newest.index && cameAt - at > 2 * patienceMilliseconds) at = cameAt
+    if (index > newest.index) this.#newest = payload.length === 0 ? { ...newest, index } : { index, time, at }
+    const place = this.#waiting.findLastIndex((before) => before.index <= index)
+    if (index > this.#given && this.#waiting[place]?.index !== index)
+      this.#waiting.splice(place + 1, 0, { index, at, cameAt, isLast: packet.readUInt8(1) >= 0x80, payload })
+  }
+
+  /** What came before that moment. */
+  give(before: number): Placed[] {
+    const given = this.#waiting.splice(0, this.#waiting.findLastIndex(({ cameAt }) => cameAt < before) + 1)
+    this.#given = given.at(-1)?.index ?? this.#given
+    return given
+  }
+}
+
+/** Milliseconds of an Opus packet. Source: RFC 6716, 3.1. */
+function lengthOf(opus: Buffer): number {
+  const [first = 0, second = 0] = opus
+  const config = first >> 3
+  const frame = (config < 12 ? [10, 20, 40, 60] : config < 16 ? [10, 20, 10, 20] : [2.5, 5, 10, 20])[config % 4] ?? 20
+  return frame * ([1, 2, 2, second & 63][first & 3] ?? 1)
+}
+
+/** Players do not wait at a gap in the sound, so there is none. */
+class Sound {
+  readonly source = new EncodedAudioPacketSource('opus')
+  at = 0
+
+  async add({ at, payload }: Placed): Promise<void> {
+    if (payload.length === 0 || at < this.at - 200) return
+    await this.fill(at - 40)
+    await this.#write(payload)
+  }
+
+  async fill(until: number): Promise<void> {
+    while (this.at < until) await this.#write(silence)
+  }
+
+  #write(opus: Buffer): Promise<void> {
+    const packet = new EncodedPacket(opus, 'key', this.at / 1000, lengthOf(opus) / 1000)
+    this.at += lengthOf(opus)
+    return this.source.add(packet, { decoderConfig: { codec: 'opus', numberOfChannels: 2, sampleRate: 48_000, description: opusHead } })
+  }
+}
+
+/** Joins packets to frames. After one that is missing nothing can be decoded until the next key frame. */
+class Frames {
+  #parts: Buffer[] = []
+  #next: number | undefined
+  #isWhole = false
+
+  add({ index, isLast, payload }: Placed): Buffer | undefined {
+    if (index !== this.#next) this.#isWhole = false
+    this.#next = index + 1
+    if (payload.length === 0) return undefined
+    const { begins, beginsKeyFrame, header } = readVp8(payload)
+    if (begins || !this.#isWhole) this.#parts = []
+    this.#isWhole ||= beginsKeyFrame
+    if (!this.#isWhole || this.#parts.length > 2000) return undefined
+    this.#parts.push(payload.subarray(header))
+    return isLast ? Buffer.concat(this.#parts.splice(0)) : undefined
+  }
+}
+
+/** Source: RFC 6386, 9.1. */
+const sizeOf = (frame: Buffer) =>
+  frame.length >= 10 && (frame.readUInt8(0) & 1) === 0 && frame.readUIntBE(3, 3) === 0x9d012a
+    ? { codedWidth: frame.readUInt16LE(6) & 0x3fff || 1, codedHeight: frame.readUInt16LE(8) & 0x3fff || 1 }
+    : undefined
+
+/** Sound and frames, a second at a time. */
+async function* play(tape: string): AsyncGenerator<{ until: number; sounds: Placed[]; pictures: { at: number; frame: Buffer }[] }> {
+  const sorters = { sound: new Sorter(48), large: new Sorter(90) }
+  const frames = new Frames()
+  const give = (before: number, until: number) => ({
+    until,
+    sounds: sorters.sound.give(before),
+    pictures: sorters.large.give(before).flatMap((placed) => {
+      const frame = frames.add(placed)
+      return frame === undefined ? [] : { at: placed.at, frame }
+    }),
+  })
+  let end = 0
+  for await (const entries of readTape(tape))
+    for (const { kind, at, packet } of entries) {
+      end = Math.max(end, at)
+      if (kind === 'time') yield give(at - patienceMilliseconds, at - 3 * patienceMilliseconds)
+      else sorters[kind].add(packet, at)
+    }
+  yield give(Infinity, end)
+}
+
+async function firstSizeOf(tape: string): Promise<ReturnType<typeof sizeOf>> {
+  for await (const { pictures } of play(tape)) for (const { frame } of pictures) if (sizeOf(frame) !== undefined) return sizeOf(frame)
+  return undefined
+}
+
+async function write(tape: string, path: string): Promise<Written> {
+  const size = await firstSizeOf(tape)
+  const output = new Output({ format: new WebMOutputFormat(), target: new FilePathTarget(path) })
+  const [sound, picture] = [new Sound(), new EncodedVideoPacketSource('vp8')]
+  output.addAudioTrack(sound.source)
+  if (size !== undefined) output.addVideoTrack(picture)
+  await output.start()
+  let shownAt = -1
+  for await (const { until, sounds, pictures } of play(tape)) {
+    for (const placed of sounds) await sound.add(placed)
+    await sound.fill(Math.max(until, 1))
+    for (const { at, frame } of pictures) {
+      const isKey = sizeOf(frame) !== undefined
+      if (shownAt < 0 && !isKey) continue
+      // The first picture stands from the start, or a player would wait for it.
+      shownAt = shownAt < 0 ? 0 : Math.max(shownAt + 1, Math.round(at))
+      await picture.add(new EncodedPacket(frame, isKey ? 'key' : 'delta', shownAt / 1000, 0), { decoderConfig: { codec: 'vp8', ...size } })
+    }
+  }
+  await output.finalize()
+  return { seconds: sound.at / 1000, hasPicture: size !== undefined }
+}
+
+const { tape, path } = workerData as { tape: string; path: string }
+// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
+parentPort?.postMessage(await write(tape, path))

@@ -1,0 +1,89 @@
+/** The media process as the web process sees it: started by the first order, and by the first after it has died. It ends with this process. */
+import { type ChildProcess, fork } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import type { Logger } from 'pino'
+import type { MediaSettings, Order, Report } from './media/orders.ts'
+
+const program = fileURLToPath(new URL('media/main.ts', import.meta.url))
+/** Without a word for so long, it hangs and is killed. */
+const silentSeconds = 15
+
+export class MediaProcess {
+  readonly #settings: MediaSettings
+  readonly #log: Logger
+  readonly #onDeath: () => void
+  readonly #seats = new Map<string, (report: Report) => void>()
+  readonly #writing = new Map<string, () => void>()
+  #flowing = new Set<string>()
+  #child: ChildProcess | undefined
+
+  constructor(settings: MediaSettings, log: Logger, onDeath: () => void) {
+    this.#settings = settings
+    this.#log = log
+    this.#onDeath = onDeath
+  }
+
+  get pid(): number | undefined {
+    return this.#child?.pid
+  }
+
+  /** Hears what is reported of a seat until it leaves. */
+  seat(id: string, hear: (report: Report) => void): void {
+    this.#child ??= this.#start()
+    this.#seats.set(id, hear)
+  }
+
+  order(order: Order): void {
+    if (!this.#seats.has(order.seat)) return
+    if (order.do === 'leave') this.#seats.delete(order.seat)
+    this.#child?.send(order, () => {})
+  }
+
+  /** Resolves when nothing more is written to the tape. */
+  endRecord(seat: string, path: string): Promise<void> {
+    if (this.#child === undefined) return Promise.resolve()
+    this.order({ do: 'endRecord', seat, path })
+    return new Promise((done) => this.#writing.set(path, done))
+  }
+
+  isFlowing(seat: string): boolean {
+    return this.#flowing.has(seat)
+  }
+
+  #start(): ChildProcess {
+    // It reads what strangers send, and is given none of the house's settings.
+    const env = { SystemRoot: process.env['SystemRoot'], VIDEO: JSON.stringify(this.#settings) }
+    const child = fork(program, { env, execArgv: [], stdio: ['ignore', 'ignore', 'inherit', 'ipc'] })
+    let silent = 0
+    const watch = setInterval(() => ++silent > silentSeconds && child.kill('SIGKILL'), 1000).unref()
+    child.on('message', (report: Report) => {
+      silent = 0
+      if (report.said === 'flowing') this.#flowing = new Set(report.seats)
+      else if (report.said === 'written') this.#written(report.path)
+      else this.#seats.get(report.seat)?.(report)
+    })
+    const ended = () => {
+      clearInterval(watch)
+      if (this.#child !== child) return
+      this.#child = undefined
+      this.#flowing.clear()
+      if (this.#seats.size > 0) this.#log.warn('the media process has ended; whoever was in a room comes in again')
+      for (const path of this.#writing.keys()) this.#written(path)
+      this.#onDeath()
+    }
+    return child.on('exit', ended).on('error', ended)
+  }
+
+  #written(path: string): void {
+    this.#writing.get(path)?.()
+    this.#writing.delete(path)
+  }
+
+  async stop(): Promise<void> {
+    const child = this.#child
+    if (child === undefined) return
+    const ended = new Promise((done) => child.once('exit', done))
+    child.kill('SIGKILL')
+    await ended
+  }
+}

@@ -1,0 +1,83 @@
+/** What modules have ordered, where every process reads it and a restart finds it: a folder for each open room, a file for each fact. */
+import { createHash, randomUUID } from 'node:crypto'
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { mustBeRoom } from './grants.ts'
+
+export interface Ordered {
+  recorded: string[]
+  /** When somebody was last thrown out. */
+  outSince: Map<string, number>
+}
+
+/** For `catch`: what is not there is nothing. */
+export function unlessMissing(error: unknown): undefined {
+  if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+  return undefined
+}
+
+/** Written beside and moved into place, so that nobody reads half of it. */
+export async function writeJson(path: string, value: unknown): Promise<void> {
+  const beside = `${path}.${randomUUID()}`
+  await writeFile(beside, JSON.stringify(value), { mode: 0o600 })
+  await rename(beside, path)
+}
+
+/** Undefined: it is gone, or a power cut left it empty. */
+export async function readJson<T>(path: string): Promise<T | undefined> {
+  const text = await readFile(path, 'utf8').catch(unlessMissing)
+  return text === undefined || text === '' ? undefined : (JSON.parse(text) as T)
+}
+
+export class OrderBook {
+  readonly #folder: string
+  #last: Promise<unknown> = Promise.resolve()
+
+  constructor(folder: string) {
+    this.#folder = folder
+  }
+
+  /** In the order in which it was asked, also when nobody awaits it. */
+  #inTurn<T>(room: string, work: (folder: string) => Promise<T>): Promise<T> {
+    const done = this.#last.then(() => work(join(this.#folder, mustBeRoom(room))))
+    this.#last = done.catch(() => {})
+    return done
+  }
+
+  open(room: string): Promise<unknown> {
+    return this.#inTurn(room, (folder) => mkdir(folder, { recursive: true, mode: 0o700 }))
+  }
+
+  close(room: string): Promise<void> {
+    return this.#inTurn(room, (folder) => rm(folder, { recursive: true, force: true, maxRetries: 3 }))
+  }
+
+  record(room: string, persons: readonly string[]): Promise<void> {
+    return this.#inTurn(room, (folder) => writeJson(join(folder, 'recorded.json'), persons).catch(unlessMissing))
+  }
+
+  throwOut(room: string, person: string): Promise<void> {
+    const [name, at] = [`out-${createHash('sha256').update(person).digest('hex')}.json`, Date.now()]
+    return this.#inTurn(room, (folder) => writeJson(join(folder, name), [person, at]).catch(unlessMissing))
+  }
+
+  /** Undefined: it is not open. */
+  read(room: string): Promise<Ordered | undefined> {
+    return this.#inTurn(room, async (folder) => {
+      const names = await readdir(folder).catch(unlessMissing)
+      if (names === undefined) return undefined
+      const out = await Promise.all(
+        names.filter((name) => /^out-\w+\.json$/.test(name)).map((name) => readJson<[string, number]>(join(folder, name))),
+      )
+      return {
+        recorded: (await readJson<string[]>(join(folder, 'recorded.json'))) ?? [],
+        outSince: new Map(out.filter((one) => one !== undefined)),
+      }
+    })
+  }
+
+  async rooms(): Promise<string[]> {
+    await this.#last
+    return ((await readdir(this.#folder).catch(unlessMissing)) ?? []).filter((name) => /^[\w-]{1,64}$/.test(name))
+  }
+}

@@ -1,0 +1,157 @@
+/**
+ * Events that are owed to the listeners. When a stay or a recording begins, a note of it is written to the disk, and touched while it runs; it is
+ * removed once its end has been heard. A note that nobody touches is of a process that died or a listener that failed: whoever finds it tells it.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { once } from 'node:events'
+import { mkdirSync } from 'node:fs'
+import { readdir, rm, stat, utimes } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Worker } from 'node:worker_threads'
+import type { Logger } from 'pino'
+import type { VideoEvent } from './engine.ts'
+import type { Written } from './media/webm.ts'
+import { readJson, unlessMissing, writeJson } from './orderBook.ts'
+
+export type Why = Extract<VideoEvent, { type: 'left' }>['why']
+
+/** Moments in milliseconds. */
+export interface Note {
+  of: 'stay' | 'part'
+  id: string
+  room: string
+  person: string
+  since: number
+  end?: { at: number; why: Why }
+}
+
+export const touchMilliseconds = 5000
+const forsakenMilliseconds = 30_000
+
+export class Owed {
+  readonly listeners = new Set<(event: VideoEvent) => Promise<void>>()
+  readonly #folder: string
+  readonly #log: Logger
+  readonly #mine = new Set<string>()
+  /** Stays do not wait for a recording to be written. */
+  readonly #last = { stay: Promise.resolve(), part: Promise.resolve() }
+  /** Listeners are not inside the transaction of whoever happened to close a room. */
+  readonly #apart = AsyncLocalStorage.snapshot()
+  #hasStopped = false
+
+  constructor(folder: string, log: Logger) {
+    this.#folder = folder
+    this.#log = log
+  }
+
+  #path(id: string, kind: 'json' | 'tape' | 'webm'): string {
+    return join(this.#folder, `${id}.${kind}`)
+  }
+
+  tapeOf({ id }: Note): string {
+    return this.#path(id, 'tape')
+  }
+
+  #inTurn(of: Note['of'], work: () => Promise<void>): void {
+    this.#last[of] = this.#last[of]
+      .then(() => this.#apart(work))
+      .catch((error: unknown) => this.#log.error({ error }, 'an event of a video room was not heard'))
+  }
+
+  async #write(note: Note): Promise<void> {
+    await writeJson(this.#path(note.id, 'json'), note)
+    await this.#touch(note.id)
+  }
+
+  /** By the house's clock. */
+  #touch(id: string): Promise<void> {
+    return utimes(this.#path(id, 'json'), new Date(), new Date()).catch(unlessMissing)
+  }
+
+  begin(note: Note): void {
+    if (this.#mine.size === 0) mkdirSync(this.#folder, { recursive: true, mode: 0o700 })
+    this.#mine.add(note.id)
+    this.#inTurn('stay', () => this.#write(note))
+    const { id, room, person, since } = note
+    if (note.of === 'stay') this.#inTurn('stay', () => this.#tell({ type: 'joined', id, room, person, at: new Date(since) }))
+  }
+
+  /** @param written of a recording: resolves when its tape is whole */
+  end(note: Note, end: NonNullable<Note['end']>, written?: Promise<void>): void {
+    const { id, room, person, since } = note
+    this.#mine.add(id)
+    this.#inTurn('stay', () => this.#write({ ...note, end }))
+    const noted = this.#last.stay
+    this.#inTurn(note.of, async () => {
+      try {
+        await Promise.all([noted, written])
+        if (note.of === 'part' && this.#hasStopped) return
+        if (note.of === 'part') await this.#tellPart(note)
+        else
+          await this.#tell({
+            type: 'left',
+            id,
+            room,
+            person,
+            joinedAt: new Date(since),
+            at: new Date(Math.max(since, end.at)),
+            why: end.why,
+          })
+        for (const kind of ['webm', 'tape', 'json'] as const) await rm(this.#path(id, kind), { force: true })
+      } finally {
+        this.#mine.delete(id)
+      }
+    })
+  }
+
+  async #tellPart({ id, room, person, since }: Note): Promise<void> {
+    const [tape, path] = [this.#path(id, 'tape'), this.#path(id, 'webm')]
+    if ((await stat(tape).catch(unlessMissing)) === undefined) return
+    const worker = new Worker(new URL('media/webm.ts', import.meta.url), { workerData: { tape, path }, execArgv: [] })
+    const [{ seconds, hasPicture }] = (await once(worker, 'message')) as [Written]
+    const { size: bytes } = await stat(path)
+    const mediaType = hasPicture ? 'video/webm' : 'audio/webm'
+    await this.#tell({ type: 'recorded', id, room, person, startedAt: new Date(since), seconds, path, bytes, mediaType })
+  }
+
+  async #tell(event: VideoEvent): Promise<void> {
+    for (const listener of this.listeners) await listener(event)
+  }
+
+  /** The notes of all processes, and when each was last touched. */
+  async #notes(but?: ReadonlySet<string>): Promise<{ note: Note; touchedAt: number }[]> {
+    const names = (await readdir(this.#folder).catch(unlessMissing)) ?? []
+    const found = []
+    for (const name of names) {
+      if (!name.endsWith('.json') || but?.has(name.slice(0, -5)) === true) continue
+      const path = join(this.#folder, name)
+      const [note, file] = await Promise.all([readJson<Note>(path), stat(path).catch(unlessMissing)])
+      if (note !== undefined && file !== undefined) found.push({ note, touchedAt: Math.round(file.mtimeMs) })
+    }
+    return found
+  }
+
+  /** The stays that run, in whichever process. */
+  async stays(): Promise<Note[]> {
+    const all = await this.#notes()
+    return all.flatMap(({ note, touchedAt }) =>
+      note.of === 'stay' && note.end === undefined && (this.#mine.has(note.id) || Date.now() - touchedAt < forsakenMilliseconds)
+        ? note
+        : [],
+    )
+  }
+
+  /** Touches its own notes, and tells those that are forsaken. */
+  async keep(): Promise<void> {
+    await Promise.all([...this.#mine].map((id) => this.#touch(id)))
+    for (const { note, touchedAt } of await this.#notes(this.#mine))
+      if (Date.now() - touchedAt > forsakenMilliseconds && !this.#mine.has(note.id) && !this.#hasStopped)
+        this.end(note, note.end ?? { at: touchedAt, why: 'lost' })
+  }
+
+  /** Stays are still told; recordings wait for the next start. */
+  async stop(): Promise<void> {
+    this.#hasStopped = true
+    await Promise.all(Object.values(this.#last))
+  }
+}

@@ -1,0 +1,228 @@
+/** A room while somebody is in it: who is there, who receives what, who is recorded. The same for every engine. */
+import { randomUUID } from 'node:crypto'
+import type { Logger } from 'pino'
+import type { Ending, FromPage, Line, Participant, ToPage } from '#contract/video'
+import { type Granted, type Relay, relaysFor } from './grants.ts'
+import type { Report, Wanted } from './media/orders.ts'
+import type { MediaProcess } from './mediaProcess.ts'
+import type { Ordered } from './orderBook.ts'
+import type { Note, Owed, Why } from './owed.ts'
+
+const most = { publishing: 30, present: 200 }
+/** Up to so many others are all seen large; on a poor line only so many are seen at all. */
+const few = 4
+/** Changes that come together are told together. */
+const gatherMilliseconds = 30
+
+/** The WebSocket of a page. */
+export interface Page {
+  tell(message: ToPage): void
+  hangUp(): void
+}
+
+export interface Seat {
+  readonly stay: Note
+  readonly granted: Granted
+  readonly page: Page
+  self: Pick<Participant, 'isMuted' | 'shows' | 'signs'>
+  want: { large: string[] | null; line: Line }
+  up: 'none' | 'offered' | 'live'
+  part: Note | undefined
+  /** What was last said of each kind, so that only changes are. */
+  readonly said: Map<string, string>
+}
+
+export interface RoomParts {
+  media: MediaProcess
+  owed: Owed
+  relay: Relay | undefined
+  log: Logger
+}
+
+function isNew(seat: Seat, kind: string, text: string): boolean {
+  const before = seat.said.get(kind)
+  seat.said.set(kind, text)
+  return before !== text
+}
+
+/** Everybody's sound, and the pictures that the line carries. */
+function wantedBy({ want: { large, line } }: Seat, others: readonly Seat[]): Wanted[] {
+  const showing = others.filter(({ self }) => self.shows !== null)
+  const chosen = showing.filter(({ granted, self }) => large?.includes(granted.person) ?? (self.shows !== 'camera' || others.length <= few))
+  const seen = line === 'good' ? showing : line === 'poor' ? [...new Set([...chosen, ...showing])].slice(0, few) : []
+  // A page of text is of no use small, and costs little while it stands still.
+  const isLarge = (seat: Seat) => chosen.slice(0, few).includes(seat) && (line === 'good' || seat.self.shows !== 'camera')
+  return others.map((seat) => ({ seat: seat.stay.id, picture: seen.includes(seat) ? (isLarge(seat) ? 'large' : 'small') : null }))
+}
+
+export class Room {
+  readonly #id: string
+  readonly #parts: RoomParts
+  /** By person, in the order in which they came. */
+  readonly #seats = new Map<string, Seat>()
+  #recorded: readonly string[] = []
+  #timer: NodeJS.Timeout | undefined
+
+  constructor(id: string, parts: RoomParts) {
+    this.#id = id
+    this.#parts = parts
+  }
+
+  get isEmpty(): boolean {
+    return this.#seats.size === 0
+  }
+
+  enter(granted: Granted, page: Page, ordered: Ordered): Seat | Ending {
+    const { person, mayPublish, issuedAt } = granted
+    if (issuedAt <= (ordered.outSince.get(person) ?? -Infinity)) return 'thrownOut'
+    const others = [...this.#seats.values()].filter((seat) => seat.granted.person !== person)
+    const publishing = others.filter((seat) => seat.granted.mayPublish).length
+    if (others.length >= most.present || (mayPublish && publishing >= most.publishing)) return 'full'
+    const before = this.#seats.get(person)
+    if (before !== undefined) this.leave(before, 'elsewhere')
+    const seat: Seat = {
+      stay: this.#note('stay', person),
+      granted,
+      page,
+      self: { isMuted: true, shows: null, signs: {} },
+      want: { large: null, line: 'good' },
+      up: 'none',
+      part: undefined,
+      said: new Map([['wanted', '[]']]),
+    }
+    this.#parts.owed.begin(seat.stay)
+    this.#seats.set(person, seat)
+    this.#parts.media.seat(seat.stay.id, (report) => this.#reported(seat, report))
+    page.tell({ type: 'welcome', key: person, mayPublish, relays: relaysFor(this.#parts.relay, seat.stay.id) })
+    this.follow(ordered)
+    return seat
+  }
+
+  #note(of: Note['of'], person: string): Note {
+    return { of, id: randomUUID(), room: this.#id, person, since: Date.now() }
+  }
+
+  /** Does what modules have ordered. @param ordered undefined: the room is closed */
+  follow(ordered: Ordered | undefined): void {
+    this.#recorded = ordered?.recorded ?? []
+    for (const seat of this.#seats.values()) {
+      const { person, issuedAt } = seat.granted
+      if (ordered === undefined) this.leave(seat, 'closed')
+      else if (issuedAt <= (ordered.outSince.get(person) ?? -Infinity)) this.leave(seat, 'thrownOut')
+      else this.#record(seat)
+    }
+    this.#changed()
+  }
+
+  hear(seat: Seat, message: FromPage): void {
+    const { media } = this.#parts
+    const { person, mayPublish } = seat.granted
+    if (this.#seats.get(person) !== seat) return
+    if (message.type === 'offer' && mayPublish && seat.up === 'none') {
+      seat.up = 'offered'
+      media.order({ do: 'publish', seat: seat.stay.id, room: this.#id, sdp: message.sdp })
+    }
+    if (message.type === 'answer') media.order({ do: 'answer', seat: seat.stay.id, sdp: message.sdp })
+    if (message.type === 'say')
+      for (const other of this.#seats.values()) if (other !== seat) other.page.tell({ type: 'message', from: person, data: message.data })
+    if (message.type === 'self')
+      seat.self = { isMuted: message.isMuted || !mayPublish, shows: mayPublish ? message.shows : null, signs: message.signs }
+    if (message.type === 'want') seat.want = { large: message.large, line: message.line }
+    if (message.type === 'self' || message.type === 'want') this.#changed()
+  }
+
+  send(data: unknown, to: readonly string[] | undefined): void {
+    for (const [person, { page }] of this.#seats) if (to?.includes(person) ?? true) page.tell({ type: 'message', from: null, data })
+  }
+
+  /** @param at when they were last heard */
+  leave(seat: Seat, why: Why, at = Date.now()): void {
+    if (this.#seats.get(seat.granted.person) !== seat) return
+    this.#seats.delete(seat.granted.person)
+    this.#record(seat)
+    this.#parts.media.order({ do: 'leave', seat: seat.stay.id })
+    this.#parts.owed.end(seat.stay, { at, why })
+    if (why !== 'left' && why !== 'lost') seat.page.tell({ type: 'end', why })
+    seat.page.hangUp()
+    this.#changed()
+  }
+
+  /** Everybody is lost, and comes in again by themselves. */
+  drop(): void {
+    for (const seat of this.#seats.values()) this.leave(seat, 'lost')
+  }
+
+  #reported(seat: Seat, report: Report): void {
+    if (report.said === 'answer') seat.page.tell({ type: 'answer', sdp: report.sdp })
+    if (report.said === 'live') {
+      seat.up = 'live'
+      this.#record(seat)
+      this.#changed()
+    }
+    if (report.said === 'down') {
+      const persons = new Map([...this.#seats].map(([person, { stay }]) => [stay.id, person]))
+      const mids = Object.entries(report.mids).flatMap(([mid, from]) =>
+        persons.has(from) ? [[mid, persons.get(from) ?? ''] as const] : [],
+      )
+      seat.page.tell({ type: 'down', sdp: report.sdp, mids: Object.fromEntries(mids) })
+    }
+    if (report.said === 'failed') {
+      this.#parts.log.info({ why: report.why }, 'a connection of a video room has failed')
+      this.leave(seat, 'lost')
+    }
+  }
+
+  #isRecorded({ granted }: Seat): boolean {
+    return granted.mayPublish && this.#recorded.includes(granted.person)
+  }
+
+  /** Begins or ends the recording of a seat, as it should be now. */
+  #record(seat: Seat): void {
+    const { media, owed } = this.#parts
+    const should = seat.up === 'live' && this.#isRecorded(seat) && this.#seats.get(seat.granted.person) === seat
+    if (should && seat.part === undefined) {
+      seat.part = this.#note('part', seat.granted.person)
+      owed.begin(seat.part)
+      media.order({ do: 'record', seat: seat.stay.id, path: owed.tapeOf(seat.part) })
+    }
+    if (!should && seat.part !== undefined) {
+      owed.end(seat.part, { at: Date.now(), why: 'left' }, media.endRecord(seat.stay.id, owed.tapeOf(seat.part)))
+      seat.part = undefined
+    }
+  }
+
+  #changed(): void {
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined
+      this.#arrange()
+    }, gatherMilliseconds)
+  }
+
+  #arrange(): void {
+    const seats = [...this.#seats.values()]
+    const all = seats.map((seat) => {
+      const { person: key, name, mayPublish } = seat.granted
+      return { key, name, mayPublish, isRecorded: this.#isRecorded(seat), ...seat.self }
+    })
+    const allText = JSON.stringify(all)
+    const live = seats.filter(({ up }) => up === 'live')
+    const pictures = new Set<string>()
+    for (const seat of seats) {
+      if (isNew(seat, 'all', allText)) seat.page.tell({ type: 'participants', all })
+      const wanted = wantedBy(
+        seat,
+        live.filter((other) => other !== seat),
+      )
+      for (const { seat: from, picture } of wanted) pictures.add(`${from} ${picture}`)
+      if (isNew(seat, 'wanted', JSON.stringify(wanted)))
+        this.#parts.media.order({ do: 'receive', seat: seat.stay.id, room: this.#id, wanted })
+    }
+    for (const seat of live) {
+      const taken = {
+        large: seat.part !== undefined || pictures.has(`${seat.stay.id} large`),
+        small: pictures.has(`${seat.stay.id} small`),
+      }
+      if (isNew(seat, 'taken', JSON.stringify(taken))) seat.page.tell({ type: 'taken', ...taken })
+    }
+  }
+}

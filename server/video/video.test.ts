@@ -1,0 +1,189 @@
+/** Video rooms in the whole house, with light clients. What needs a browser is in web/e2e/video.test.ts. */
+import { fork } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { BufferSource, Input, WEBM } from 'mediabunny'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { WebSocket } from 'ws'
+import { type OpenTestHouse, openTestHouse } from '#house'
+import { clockAhead, setClock } from '#platform'
+import { joinLightly } from '../test/lightClient.ts'
+import type { Grant, Video, VideoEvent } from './index.ts'
+
+let t: OpenTestHouse
+let video: Video
+let url: string
+const events: (VideoEvent & { playsFor?: number })[] = []
+
+beforeAll(async () => {
+  t = await openTestHouse()
+  url = await t.house.app.listen({ port: 0, host: '127.0.0.1' })
+  video = t.house.services.video as Video
+  video.listen(async (event) => {
+    if (event.type !== 'recorded') return void events.push(event)
+    const input = new Input({ source: new BufferSource(await readFile(event.path)), formats: [WEBM] })
+    events.push({ ...event, playsFor: await input.computeDuration() })
+  })
+})
+afterAll(() => t.close())
+
+async function openRoom() {
+  const room = randomUUID()
+  await video.open(room)
+  const grant = (person: string, more: Partial<Grant> = {}) =>
+    video.grant({ room, person, name: `名 ${person}`, mayPublish: true, ...more })
+  return {
+    room,
+    grant,
+    enter: (person: string, more?: Partial<Grant>) => joinLightly(url, grant(person, more)),
+    told: () => events.filter((event) => event.room === room).map((e) => `${e.person} ${e.type === 'left' ? `left: ${e.why}` : e.type}`),
+  }
+}
+
+const watching = { mayPublish: false }
+
+test('nobody comes in without a good grant from a page of ours, and until then no process is started', async () => {
+  const { room, grant } = await openRoom()
+  const [, content, signature] = grant('a', watching).split('.')
+  const raised = Buffer.from(
+    Buffer.from(content ?? '', 'base64url')
+      .toString()
+      .replace('false', 'true'),
+  ).toString('base64url')
+  const other = await openRoom()
+  const old = grant('a')
+  for (const wrong of [
+    `${room}.${raised}.${signature}`,
+    `${other.room}.${content}.${signature}`,
+    `${room}.`,
+    grant('a', { until: new Date() }),
+  ])
+    await expect(joinLightly(url, wrong)).rejects.toThrow('not let in')
+  setClock(new Date(Date.now() + 61_000))
+  await expect(joinLightly(url, old)).rejects.toThrow('not let in')
+  await video.close(room)
+  await expect(joinLightly(url, grant('a'))).rejects.toThrow('closed')
+  const foreign = new WebSocket(`${url.replace('http', 'ws')}/api/video/${other.room}`, { origin: 'https://other.example' })
+  await expect(once(foreign, 'open')).rejects.toThrow('403')
+  await expect(video.open('../files')).rejects.toThrow('a room is named')
+  expect(video.pid).toBeUndefined()
+})
+
+test('packets and words reach the others in the room; who only watches sends words alone, and few', async () => {
+  const { enter, room } = await openRoom()
+  const [a, b, w, elsewhere] = await Promise.all([enter('a'), enter('b'), enter('w', watching), (await openRoom()).enter('a', watching)])
+  const heardBy = (client: typeof a) =>
+    [...client.received].flatMap(([key, { sound, picture }]) => (sound > 5 && picture > 5 ? key : [])).sort()
+  await expect.poll(() => [a, b, w].map(heardBy)).toEqual([['b'], ['a'], ['a', 'b']])
+
+  w.tell({ type: 'say', data: 'x'.repeat(2001) })
+  for (let n = 0; n < 20; n++) w.tell({ type: 'say', data: n, ...{ from: 'b' } })
+  w.tell({ type: 'self', isMuted: false, shows: 'camera', signs: { hand: true } })
+  await expect
+    .poll(() => a.participants.find(({ key }) => key === 'w'))
+    .toMatchObject({ signs: { hand: true }, isMuted: true, shows: null })
+  expect(a.messages[0]).toEqual({ from: 'w', data: 0 })
+  expect(a.messages.length).toBeLessThanOrEqual(10)
+  expect([elsewhere.messages, elsewhere.received.size]).toEqual([[], 0])
+  await expect(video.send(room, '字'.repeat(2001))).rejects.toThrow('at most')
+
+  // Nonsense ends the stay of who said it, and of nobody else.
+  const { pid } = video
+  b.tell({ type: 'answer', sdp: 'nonsense' })
+  await b.ended
+  await expect.poll(() => a.participants.map(({ key }) => key).sort()).toEqual(['a', 'w'])
+  expect(video.pid).toBe(pid)
+  await Promise.all([a, w, elsewhere].map((client) => client.leave()))
+})
+
+test('another process of the house records, speaks, throws out and closes', async () => {
+  const { room, enter, grant, told } = await openRoom()
+  const beside = await t.openBeside(t.dataDir)
+  const other = beside.services.video
+  try {
+    const before = grant('b', watching)
+    const [a, b] = [await enter('a'), await joinLightly(url, other.grant({ room, person: 'b', name: '乙', ...watching }))]
+    await other.record(room, ['a', 'b'])
+    await expect.poll(() => b.participants.map(({ isRecorded }) => isRecorded)).toEqual([true, false])
+    await expect
+      .poll(async () => (await other.list()).find((open) => open.room === room))
+      .toMatchObject({
+        present: [{ person: 'a' }, { person: 'b' }],
+        recorded: ['a', 'b'],
+      })
+    await other.send(room, 'for b', ['b'])
+    await other.send(room, 'for all')
+    await expect.poll(() => [a, b].map(({ messages }) => messages.map(({ data }) => data))).toEqual([['for all'], ['for b', 'for all']])
+
+    await other.throwOut(room, 'b')
+    expect(await b.ended).toBe('thrownOut')
+    await expect(joinLightly(url, before)).rejects.toThrow('thrownOut')
+    const [first, second] = [await enter('b', watching), await enter('b', watching)]
+    expect(await first.ended).toBe('elsewhere')
+    await other.close(room)
+    expect([await a.ended, await second.ended]).toEqual(['closed', 'closed'])
+    await expect
+      .poll(told)
+      .toEqual([
+        'a joined',
+        'b joined',
+        'b left: thrownOut',
+        'b joined',
+        'b left: elsewhere',
+        'b joined',
+        'a left: closed',
+        'b left: closed',
+        'a recorded',
+      ])
+    expect((await video.list()).map((open) => open.room)).not.toContain(room)
+  } finally {
+    await beside.close()
+  }
+})
+
+test('a web process that is killed leaves no process behind and nobody present, and its recording is not lost', async () => {
+  const { room, grant, told } = await openRoom()
+  await video.record(room, ['a'])
+  const web = fork(join(import.meta.dirname, '../test/videoServer.ts'), [t.dataDir, String(clockAhead())], { execArgv: [] })
+  try {
+    const [address] = (await once(web, 'message')) as [string]
+    const [a, w] = [await joinLightly(address, grant('a')), await joinLightly(address, grant('w', watching))]
+    await expect.poll(() => w.received.get('a')?.sound).toBeGreaterThan(75)
+    web.send('pid')
+    const [pid] = (await once(web, 'message')) as [number]
+    web.kill('SIGKILL')
+    const killedAt = Date.now()
+    await a.ended
+    const isAlive = () => readFile(`/proc/${pid}/cmdline`, 'utf8').then(Boolean, () => false)
+    await expect.poll(isAlive).toBe(false)
+
+    setClock(new Date(Date.now() + 31_000))
+    await video.keep()
+    await expect.poll(() => told().sort()).toEqual(['a left: lost', 'a recorded', 'w left: lost'])
+    for (const event of events.filter((one) => one.room === room)) {
+      if (event.type === 'left') expect(event.at.getTime()).toBeLessThanOrEqual(killedAt)
+      if (event.type !== 'recorded') continue
+      expect(event.mediaType).toBe('video/webm')
+      expect(Math.abs((event.playsFor ?? 0) - (killedAt - event.startedAt.getTime()) / 1000)).toBeLessThan(2)
+    }
+    expect((await video.list()).find((open) => open.room === room)?.present).toEqual([])
+  } finally {
+    web.kill('SIGKILL')
+  }
+})
+
+test('an end that a listener did not take is told again', async () => {
+  const { enter, told } = await openRoom()
+  const stop = video.listen((event) => (event.type === 'left' ? Promise.reject(new Error('the database is away')) : Promise.resolve()))
+  await (await enter('w', watching)).leave('vanish')
+  await expect.poll(told).toEqual(['w joined', 'w left: lost'])
+  stop()
+  const later = async () => {
+    setClock(new Date(Date.now() + 31_000))
+    await video.keep()
+    return told().slice(0, 3)
+  }
+  await expect.poll(later).toEqual(['w joined', 'w left: lost', 'w left: lost'])
+})

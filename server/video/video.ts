@@ -1,0 +1,210 @@
+/** The engine of one process of the house. Until somebody comes into a room it is a timer and nothing else. */
+import { randomUUID } from 'node:crypto'
+import type { IncomingMessage, Server } from 'node:http'
+import { join } from 'node:path'
+import type { Duplex } from 'node:stream'
+import type { Logger } from 'pino'
+import type { WebSocketServer } from 'ws'
+import type { Grant, OpenRoom, VideoEngine, VideoEvent } from './engine.ts'
+import { readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
+import { type LineParts, serveLine } from './line.ts'
+import type { MediaSettings } from './media/orders.ts'
+import { MediaProcess } from './mediaProcess.ts'
+import { OrderBook } from './orderBook.ts'
+import { Owed, touchMilliseconds } from './owed.ts'
+import { Room } from './room.ts'
+
+export interface VideoSettings extends MediaSettings {
+  relay?: Relay | undefined
+}
+
+/** Reaches the other processes of the house, with up to 7,900 bytes. What is said while one does not listen is lost to it. */
+export interface Intercom {
+  say(text: string): Promise<void>
+  /** Resolves when it listens; asked again, it mends a line that was lost. */
+  listen(hear: (text: string) => void): Promise<void>
+}
+
+export interface VideoOptions {
+  /** Shared by all processes of the house. */
+  folder: string
+  sign: Sign
+  log: Logger
+  settings?: VideoSettings | undefined
+  intercom?: Intercom
+}
+
+/** A message for a room, or without one: what is ordered for it has changed. */
+interface Call {
+  from: string
+  room: string
+  message?: { data: unknown; to: readonly string[] | undefined }
+}
+
+const mostMessageBytes = 6000
+/** Sockets that have shown no grant yet. */
+const mostUnknown = 1000
+
+export class Video implements VideoEngine {
+  readonly #options: VideoOptions
+  readonly #me = randomUUID()
+  readonly #book: OrderBook
+  readonly #owed: Owed
+  readonly #media: MediaProcess
+  /** Those that this process serves. */
+  readonly #rooms = new Map<string, Room>()
+  #sockets: Promise<WebSocketServer> | undefined
+  #unknown = 0
+  #timer: NodeJS.Timeout | undefined
+  #hasStopped = false
+
+  constructor(options: VideoOptions) {
+    const { relay: _relay, ...settings } = options.settings ?? {}
+    this.#options = options
+    this.#book = new OrderBook(join(options.folder, 'rooms'))
+    this.#owed = new Owed(join(options.folder, 'owed'), options.log)
+    this.#media = new MediaProcess(settings, options.log, () => this.#rooms.forEach((room) => room.drop()))
+  }
+
+  /** Of the media process, while one runs. */
+  get pid(): number | undefined {
+    return this.#media.pid
+  }
+
+  async open(room: string): Promise<void> {
+    await this.#book.open(room)
+  }
+
+  async close(room: string): Promise<void> {
+    await this.#book.close(room)
+    await this.#call(room)
+  }
+
+  async list(): Promise<OpenRoom[]> {
+    const [rooms, stays] = await Promise.all([this.#book.rooms(), this.#owed.stays()])
+    return Promise.all(
+      rooms.map(async (room) => ({
+        room,
+        present: stays
+          .filter((stay) => stay.room === room)
+          .toSorted((a, b) => a.since - b.since)
+          .map(({ person, since }) => ({ person, since: new Date(since) })),
+        recorded: (await this.#book.read(room))?.recorded ?? [],
+      })),
+    )
+  }
+
+  grant(grant: Grant): string {
+    return writeGrant(this.#options.sign, grant)
+  }
+
+  async throwOut(room: string, person: string): Promise<void> {
+    await this.#book.throwOut(room, person)
+    await this.#call(room)
+  }
+
+  async record(room: string, persons: readonly string[]): Promise<void> {
+    await this.#book.record(room, persons)
+    await this.#call(room)
+  }
+
+  async send(room: string, data: unknown, to?: readonly string[]): Promise<void> {
+    if (Buffer.byteLength(JSON.stringify(data) ?? '') > mostMessageBytes)
+      throw new RangeError(`a message has at most ${mostMessageBytes} bytes`)
+    if (to === undefined) return this.#call(room, { data, to })
+    await Promise.all([...new Set(to)].map((person) => this.#call(room, { data, to: [person] })))
+  }
+
+  listen(listener: (event: VideoEvent) => Promise<void>): () => void {
+    this.#owed.listeners.add(listener)
+    return () => void this.#owed.listeners.delete(listener)
+  }
+
+  /** Here, and wherever else the room may be served. */
+  async #call(room: string, message?: Call['message']): Promise<void> {
+    const call: Call = { from: this.#me, room, message }
+    await this.#take(call)
+    if (!this.#hasStopped) await this.#options.intercom?.say(JSON.stringify(call)).catch(this.#complain)
+  }
+
+  async #take({ room: id, message }: Omit<Call, 'from'>): Promise<void> {
+    if (message !== undefined) return this.#rooms.get(id)?.send(message.data, message.to)
+    if (this.#sockets === undefined) return
+    // Read first: somebody may be coming in at this moment.
+    const ordered = await this.#book.read(id)
+    this.#rooms.get(id)?.follow(ordered)
+  }
+
+  readonly #complain = (error: unknown): void => this.#options.log.error({ error }, 'video rooms are not kept as they should be')
+
+  readonly #overhear = (text: string): void => {
+    const call = JSON.parse(text) as Call
+    if (call.from !== this.#me && this.#rooms.has(call.room)) this.#take(call).catch(this.#complain)
+  }
+
+  /** Answers pages at `/api/video/<room>`, and tells what a process before it still owes. @param isOurs is this the origin of a page of ours? */
+  serve(server: Server, isOurs: (origin: string, host: string) => boolean): void {
+    server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+      socket.on('error', () => {})
+      const room = /^\/api\/video\/([\w-]{1,64})$/.exec(request.url ?? '')?.[1]
+      const { origin, host = '' } = request.headers
+      const refuse = (status: string) =>
+        void socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`, () => socket.destroy())
+      if (room === undefined) return refuse('404 Not Found')
+      if (origin !== undefined && !isOurs(origin, host)) return refuse('403 Forbidden')
+      if (this.#unknown >= mostUnknown || this.#hasStopped) return refuse('503 Service Unavailable')
+      this.#sockets ??= import('ws').then(({ WebSocketServer: Sockets }) => new Sockets({ noServer: true, maxPayload: 128 * 1024 }))
+      this.#sockets
+        .then((sockets) => sockets.handleUpgrade(request, socket, head, (line) => serveLine(line, this.#partsOf(room))))
+        .catch(this.#complain)
+    })
+    this.#timer ??= setInterval(() => this.keep().catch(this.#complain), touchMilliseconds).unref()
+  }
+
+  #partsOf(id: string): LineParts {
+    const { sign, log, settings } = this.#options
+    this.#unknown += 1
+    const admit: LineParts['admit'] = async (grant, page) => {
+      const granted = readGrant(sign, grant)
+      if (granted?.room !== id) return undefined
+      await this.#options.intercom?.listen(this.#overhear).catch(this.#complain)
+      const ordered = await this.#book.read(id)
+      if (!page.isOpen || this.#hasStopped) return undefined
+      const room = this.#rooms.get(id) ?? new Room(id, { media: this.#media, owed: this.#owed, relay: settings?.relay, log })
+      this.#rooms.set(id, room)
+      const seat = ordered === undefined ? 'closed' : room.enter(granted, page, ordered)
+      if (typeof seat !== 'string') return { room, seat }
+      page.tell({ type: 'end', why: seat })
+      return undefined
+    }
+    return {
+      async admit(grant, page) {
+        const admitted = await admit(grant, page).catch((error: unknown) => void log.error({ error }, 'nobody can come into a video room'))
+        if (admitted === undefined) page.hangUp()
+        return admitted
+      },
+      isFlowing: (seat) => this.#media.isFlowing(seat.stay.id),
+      settled: () => void (this.#unknown -= 1),
+    }
+  }
+
+  /** Done every few seconds: what is owed is told, and what the intercom may have lost is read from the book. */
+  async keep(): Promise<void> {
+    await this.#owed.keep()
+    for (const [id, room] of this.#rooms) {
+      if (room.isEmpty) this.#rooms.delete(id)
+      else await this.#take({ room: id })
+    }
+    if (this.#rooms.size > 0 && !this.#hasStopped) await this.#options.intercom?.listen(this.#overhear)
+  }
+
+  /** Rooms stay open; their pages come again when somebody serves. */
+  async stop(): Promise<void> {
+    this.#hasStopped = true
+    clearInterval(this.#timer)
+    for (const room of this.#rooms.values()) room.drop()
+    await this.#owed.stop()
+    await this.#media.stop()
+    for (const socket of (await this.#sockets)?.clients ?? []) socket.terminate()
+  }
+}

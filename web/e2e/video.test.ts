@@ -1,0 +1,175 @@
+/** One room from the first to the last, in Chromium with fake devices. `npm run test:janus` tells the same on a real Janus. */
+import { spawnSync } from 'node:child_process'
+import { basename } from 'node:path'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type Bare, cameSince, countedBy, openBare } from './video/bare.ts'
+import { Relay } from './video/relay.ts'
+
+const room = 'room'
+const relay = new Relay()
+let bare: Bare
+let second: Browser
+/** `a` is on a line that can be made bad, `c` on a machine of their own; `w` only watches. */
+let [a, b, c, w] = [] as unknown as [Page, Page, Page, Page]
+
+beforeAll(async () => {
+  bare = await openBare()
+  await bare.video.open(room)
+  const first = await bare.device()
+  second = await bare.device()
+  ;[a, b, c, w] = await Promise.all([
+    bare.enter(first, room, 'a', { relay }),
+    bare.enter(first, room, 'b'),
+    bare.enter(second, room, 'c'),
+    bare.enter(first, room, 'w', { watches: true }),
+  ])
+})
+afterAll(async () => {
+  await bare.close()
+  relay.close()
+})
+
+const keysOn = (page: Page) =>
+  page.evaluate(() =>
+    window.bare.room
+      .view()
+      .people.map(({ key }) => key)
+      .sort(),
+  )
+const stateOf = (page: Page) => page.evaluate(() => window.bare.room.view().state)
+
+/** Waits until frames and sound of each of these rise on the page. */
+async function seesAndHears(page: Page, keys: string[]): Promise<void> {
+  let before = await countedBy(page)
+  const rising = async () => {
+    const came = await Promise.all(keys.map((key) => cameSince(page, key, before)))
+    // Counting begins anew with a new connection.
+    if (came.some(({ frames, packets }) => frames < 0 || packets < 0)) before = await countedBy(page)
+    return keys.filter((_, i) => (came[i]?.frames ?? 0) >= 5 && (came[i]?.packets ?? 0) >= 15)
+  }
+  await expect.poll(rising, { interval: 200 }).toEqual(keys)
+}
+
+test('frames rise for every pair, and for who only watches', async () => {
+  await Promise.all([
+    seesAndHears(a, ['b', 'c']),
+    seesAndHears(b, ['a', 'c']),
+    seesAndHears(c, ['a', 'b']),
+    seesAndHears(w, ['a', 'b', 'c']),
+  ])
+  expect(await Promise.all([a, b, c, w].map(stateOf))).toEqual(['connected', 'connected', 'connected', 'connected'])
+})
+
+test('a raised hand and a word reach the others; a document takes the place of the camera, large or small', async () => {
+  await w.evaluate(() => {
+    window.bare.room.setSigns({ hand: true })
+    window.bare.room.say('听得见')
+  })
+  await expect.poll(() => b.evaluate(() => window.bare.messages)).toEqual([{ from: 'w', data: '听得见' }])
+  await expect.poll(() => b.evaluate(() => window.bare.room.view().people.find(({ key }) => key === 'w')?.signs)).toEqual({ hand: true })
+
+  await c.evaluate(() => window.bare.draw((pen) => Object.assign(pen, { fillStyle: '#00f' }).fillRect(0, 0, 800, 600)))
+  const seen = async () => ({
+    width: (await countedBy(w))['c']?.width,
+    isBlue: await w.evaluate(() => (window.bare.colourOf('c')[2] ?? 0) > 200),
+  })
+  await expect.poll(seen).toEqual({ width: 800, isBlue: true })
+  await w.evaluate(() => window.bare.room.enlarge(['a']))
+  await expect.poll(seen).toEqual({ width: 240, isBlue: true })
+  await c.evaluate(() => window.bare.room.setPicture(window.bare.camera('environment')))
+  await expect.poll(seen).toMatchObject({ isBlue: false })
+})
+
+test('who vanishes is off the roster within five seconds, and a machine that wakes up is back by itself', async () => {
+  /** By the page's own clock, so that a test that is kept waiting does not count. */
+  const goneAt = (key: string) =>
+    b.evaluateHandle((gone) => {
+      const { room: here } = window.bare
+      return {
+        at: new Promise<number>((done) => here.subscribe(() => here.view().people.some((one) => one.key === gone) || done(Date.now()))),
+      }
+    }, key)
+  const now = () => performance.timeOrigin + performance.now()
+
+  const closing = await goneAt('w')
+  await w.close()
+  const closedAt = now()
+  expect((await closing.evaluate(({ at }) => at)) - closedAt).toBeLessThanOrEqual(5000)
+
+  const { processInfo } = await (await second.newBrowserCDPSession()).send('SystemInfo.getProcessInfo')
+  await seesAndHears(b, ['c'])
+  const freezing = await goneAt('c')
+  try {
+    for (const { id } of processInfo) process.kill(id, 'SIGSTOP')
+    const frozenAt = now()
+    expect((await freezing.evaluate(({ at }) => at)) - frozenAt).toBeLessThanOrEqual(5000)
+  } finally {
+    for (const { id } of processInfo) process.kill(id, 'SIGCONT')
+  }
+  expect(bare.events.findLast(({ person }) => person === 'c')).toMatchObject({ type: 'left', why: 'lost' })
+  await seesAndHears(b, ['c'])
+
+  await bare.video.throwOut(room, 'c')
+  await expect.poll(() => c.evaluate(() => window.bare.room.view().ending)).toBe('thrownOut')
+  await second.close()
+  await expect.poll(() => keysOn(b)).toEqual(['a', 'b'])
+})
+
+test('the killed process comes back, the room goes on, and nobody stays present twice', async () => {
+  await bare.video.record(room, ['a'])
+  const before = await countedBy(b)
+  await expect.poll(async () => (await cameSince(b, 'a', before)).packets).toBeGreaterThan(150)
+  const told = bare.events.length
+  await bare.killMedia()
+  const since = (type: string) => new Set(bare.events.slice(told).flatMap((event) => (event.type === type ? event.person : [])))
+  await expect.poll(() => [since('left').size, since('joined').size, since('recorded').size]).toEqual([2, 2, 1])
+  await Promise.all([seesAndHears(a, ['b']), seesAndHears(b, ['a'])])
+  expect((await bare.video.list())[0]?.present.map(({ person }) => person).sort()).toEqual(['a', 'b'])
+})
+
+/** Listens to so many packets of sound. @returns the share that never came; what came too late depends on how busy the machine is (bench/rooms.ts) */
+async function soundLost(page: Page, key: string, packets: number): Promise<number> {
+  const before = await countedBy(page)
+  await expect.poll(async () => (await cameSince(page, key, before)).packets, { interval: 200 }).toBeGreaterThan(packets)
+  const came = await cameSince(page, key, before)
+  return came.lost / (came.packets + came.lost)
+}
+
+test('300 kbit/s up carry sound and picture', async () => {
+  relay.conditions = { up: 300_000, delay: 20 }
+  // The browser finds out what the line carries.
+  await soundLost(b, 'a', 100)
+  const [lost] = await Promise.all([soundLost(b, 'a', 200), seesAndHears(b, ['a'])])
+  expect(lost).toBeLessThan(0.05)
+})
+
+test('20 % loss in both directions keeps the sound', async () => {
+  relay.conditions = { loss: 0.2, delay: 20 }
+  const dropped = () => Math.min(relay.counts.up.dropped, relay.counts.down.dropped)
+  const before = dropped()
+  const lost = await Promise.all([soundLost(b, 'a', 250), soundLost(a, 'b', 250)])
+  relay.conditions = {}
+  expect(dropped() - before).toBeGreaterThan(30)
+  expect(Math.max(...lost)).toBeLessThan(0.05)
+})
+
+test('the recordings play, as long as they ran: the one that was cut off, and the one over the bad line', async () => {
+  await bare.video.close(room)
+  await expect.poll(() => Promise.all([a, b].map(stateOf))).toEqual(['ended', 'ended'])
+  const stays = bare.events.flatMap((event) => (event.type === 'left' && event.person === 'a' ? event : []))
+  const parts = () => bare.events.flatMap((event) => (event.type === 'recorded' ? event : []))
+  await expect.poll(() => parts().some(({ startedAt }) => startedAt >= (stays.at(-1)?.joinedAt ?? Infinity))).toBe(true)
+  expect(new Set(parts().map(({ person }) => person))).toEqual(new Set(['a']))
+  expect(parts().length).toBeGreaterThanOrEqual(2)
+  for (const { path, startedAt, seconds } of parts()) {
+    const ran = ((stays.find(({ at }) => at >= startedAt)?.at.getTime() ?? NaN) - startedAt.getTime()) / 1000
+    const played = await b.evaluate((name) => window.bare.play(name), basename(path))
+    expect(Math.abs(played.seconds - ran)).toBeLessThan(2)
+    expect(played.seconds).toBeCloseTo(seconds, 0)
+    expect(Math.min(played.frames, played.soundBytes)).toBeGreaterThan(0)
+    // Every frame is decoded, where ffprobe is installed.
+    const probed = spawnSync('ffprobe', ['-v', 'error', '-count_frames', '-show_streams', path], { encoding: 'utf8' })
+    if (probed.error === undefined) expect([probed.status, probed.stderr]).toEqual([0, ''])
+  }
+})

@@ -1,0 +1,123 @@
+/** A bare page around the connection: it shows what comes, and says what the browser has counted. */
+import { camera, drawing, joinRoom } from '../../shared/video/index.ts'
+
+declare global {
+  interface Window {
+    bare: typeof bare
+    /** Given by the test to a page on a bad line. */
+    portTo?: (host: string, port: number) => Promise<number>
+  }
+}
+
+const connections: RTCPeerConnection[] = []
+
+window.RTCPeerConnection = class extends RTCPeerConnection {
+  constructor(configuration?: RTCConfiguration) {
+    super(configuration)
+    connections.push(this)
+  }
+
+  override async setRemoteDescription({ type, sdp = '' }: RTCSessionDescriptionInit): Promise<void> {
+    const [line, host = '', port] = /^a=candidate:\S+ 1 udp \d+ ([\d.]+) (\d+) typ host.*\r\n/im.exec(sdp) ?? []
+    if (window.portTo === undefined || line === undefined) return super.setRemoteDescription({ type, sdp })
+    const relayed = line.replace(` ${port} typ`, ` ${await window.portTo(host, Number(port))} typ`)
+    return super.setRemoteDescription({ type, sdp: sdp.replaceAll(/^a=candidate:.*\r\n/gm, (one) => (one === line ? relayed : '')) })
+  }
+}
+
+// Everybody speaks with the same voice, which would be taken for an echo.
+const getUserMedia = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices)
+const raw = { echoCancellation: false, noiseSuppression: false, autoGainControl: false }
+navigator.mediaDevices.getUserMedia = (asked) => getUserMedia(asked?.audio === undefined ? asked : { audio: raw })
+
+const messages: unknown[] = []
+const room = joinRoom({
+  grant: async () => (await fetch(`/grant${location.search}`)).text(),
+  onMessage: (data, from) => messages.push({ from, data }),
+})
+const elements = new Map<string, HTMLMediaElement>()
+room.subscribe(() => {
+  for (const { key, isMe, sound, picture } of room.view().people)
+    for (const [tag, stream = null] of isMe
+      ? []
+      : ([
+          ['audio', sound],
+          ['video', picture],
+        ] as const)) {
+      const element = elements.get(`${key} ${tag}`) ?? document.body.appendChild(document.createElement(tag))
+      elements.set(`${key} ${tag}`, Object.assign(element, { autoplay: true }))
+      if (element.srcObject !== stream) element.srcObject = stream
+    }
+})
+if (!location.search.includes('watches')) void Promise.all([room.setMuted(false), room.setPicture(camera())])
+
+async function statsOf(stream: MediaStream | undefined): Promise<Partial<RTCInboundRtpStreamStats>> {
+  const receiver = connections.flatMap((one) => one.getReceivers()).find(({ track }) => track === stream?.getTracks()[0])
+  let found = {}
+  ;(await receiver?.getStats())?.forEach((stats: RTCStats) => stats.type === 'inbound-rtp' && (found = stats))
+  return found
+}
+
+const bare = {
+  room,
+  messages,
+  camera,
+  /** Shows a canvas of 800 × 600 that is drawn once, or again and again. */
+  draw(paint: (pen: CanvasRenderingContext2D) => void, every?: number): Promise<void> {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 800, height: 600 })
+    const pen = canvas.getContext('2d') as CanvasRenderingContext2D
+    paint(pen)
+    if (every !== undefined) setInterval(() => paint(pen), every)
+    return room.setPicture(drawing(canvas))
+  },
+  /** Red, green and blue in the middle of somebody's picture. */
+  colourOf(key: string): number[] {
+    const pen = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D
+    pen.drawImage(elements.get(`${key} video`) as HTMLVideoElement, 0, 0, 100, 100)
+    return [...pen.getImageData(50, 50, 1, 1).data].slice(0, 3)
+  },
+  /** What has come so far of each of the others. */
+  async counted() {
+    const others = room.view().people.filter(({ isMe, mayPublish }) => !isMe && mayPublish)
+    const all = others.map(async ({ key, sound, picture }) => {
+      const [heard, seen] = await Promise.all([statsOf(sound), statsOf(picture)])
+      const counted = {
+        frames: seen.framesDecoded ?? 0,
+        width: seen.frameWidth ?? 0,
+        packets: heard.packetsReceived ?? 0,
+        lost: heard.packetsLost ?? 0,
+        samples: heard.totalSamplesReceived ?? 0,
+        concealed: heard.concealedSamples ?? 0,
+      }
+      return [key, counted] as const
+    })
+    return Object.fromEntries(await Promise.all(all))
+  },
+  /** Milliseconds from the camera of somebody on this machine to the screen here, for the next frames. */
+  delaysOf(key: string, frames: number): Promise<number[]> {
+    const video = elements.get(`${key} video`) as HTMLVideoElement
+    const delays: number[] = []
+    return new Promise((done) => {
+      const note: VideoFrameRequestCallback = (_now, { captureTime, expectedDisplayTime }) => {
+        if (delays.push(expectedDisplayTime - (captureTime ?? NaN)) < frames) video.requestVideoFrameCallback(note)
+        else done(delays)
+      }
+      video.requestVideoFrameCallback(note)
+    })
+  },
+  /** Plays the last second of a recording. */
+  async play(path: string) {
+    const video = Object.assign(document.createElement('video'), { src: URL.createObjectURL(await (await fetch(path)).blob()) })
+    const once = (event: string) =>
+      new Promise((done, fail) => {
+        video.addEventListener(event, done)
+        video.addEventListener('error', () => fail(new Error(video.error?.message)))
+      })
+    await once('loadedmetadata')
+    video.currentTime = Math.max(0, video.duration - 1)
+    await Promise.all([once('ended'), video.play()])
+    const { webkitAudioDecodedByteCount: soundBytes } = video as unknown as { webkitAudioDecodedByteCount: number }
+    return { seconds: video.duration, frames: video.getVideoPlaybackQuality().totalVideoFrames, soundBytes }
+  },
+}
+window.bare = bare

@@ -1,0 +1,92 @@
+/** One's own microphone and picture. They outlast a lost line. */
+import type { Source } from './connection.ts'
+
+export interface Picture {
+  source: Source
+  large: MediaStreamTrack
+  /** A copy, so that what is done to make it small does not touch the other. */
+  small: MediaStreamTrack
+}
+
+export class Own {
+  sound: MediaStreamTrack | null = null
+  picture: Picture | null = null
+  isMuted = true
+  readonly #changed: () => void
+  /** The camera that is back when a shared screen ends, or a locked phone is opened. */
+  #camera: Source | null = null
+  #turns: Record<'sound' | 'picture', Promise<unknown>> = { sound: Promise.resolve(), picture: Promise.resolve() }
+  #hasStopped = false
+
+  constructor(changed: () => void) {
+    this.#changed = changed
+  }
+
+  /** One change at a time: a tap may come while the question for leave is still open. */
+  #inTurn(of: 'sound' | 'picture', work: () => Promise<void>): Promise<void> {
+    const done = this.#turns[of]
+      .then(() => (this.#hasStopped ? undefined : work()))
+      .finally(() => (this.#hasStopped ? this.stop() : this.#changed()))
+    this.#turns[of] = done.catch(() => {})
+    return done
+  }
+
+  setMuted(isMuted: boolean): Promise<void> {
+    return this.#inTurn('sound', async () => {
+      if (!isMuted && this.sound?.readyState !== 'live') {
+        this.isMuted = true
+        const stream = await navigator.mediaDevices.getUserMedia({ audio: { echoCancellation: true, noiseSuppression: true } })
+        this.sound = stream.getAudioTracks()[0] ?? null
+        this.sound?.addEventListener('ended', () => this.mend())
+      }
+      this.isMuted = isMuted
+      if (this.sound !== null) this.sound.enabled = !isMuted
+    })
+  }
+
+  setPicture(source: Source | null): Promise<void> {
+    return this.#inTurn('picture', async () => {
+      const before = this.picture?.source
+      // A phone opens one camera at a time.
+      if (source === null || (source.shows === 'camera' && before?.shows === 'camera')) this.#put(null)
+      if (source === null) return void (this.#camera = null)
+      try {
+        await this.#open(source)
+      } catch (error) {
+        if (this.picture === null && before !== undefined) await this.#open(before).catch(() => {})
+        throw error
+      }
+    })
+  }
+
+  async #open(source: Source): Promise<void> {
+    const large = await source.open()
+    large.addEventListener('ended', () => this.mend())
+    this.#put({ source, large, small: large.clone() })
+    if (source.shows === 'camera') this.#camera = source
+  }
+
+  #put(picture: Picture | null): void {
+    this.picture?.large.stop()
+    this.picture?.small.stop()
+    this.picture = picture
+  }
+
+  /** Opens again what the device has taken away, once the page is seen. */
+  mend(): void {
+    const mended = this.#inTurn('picture', async () => {
+      const hasEnded = this.picture?.large.readyState === 'ended'
+      const isScreen = this.picture?.source.shows === 'screen'
+      if (hasEnded) this.#put(null)
+      if (this.picture === null && this.#camera !== null && (isScreen || !document.hidden)) await this.#open(this.#camera)
+    })
+    mended.catch(() => {})
+    if (!this.isMuted && this.sound?.readyState === 'ended' && !document.hidden) this.setMuted(false).catch(() => {})
+  }
+
+  stop(): void {
+    this.#hasStopped = true
+    this.sound?.stop()
+    this.#put(null)
+  }
+}
