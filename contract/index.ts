@@ -37,6 +37,7 @@ import type { Operation } from './operation.ts'
 import * as organisations from './organisations.ts'
 import * as overview from './overview.ts'
 import * as packages from './packages.ts'
+import * as panels from './panels.ts'
 import * as papers from './papers.ts'
 import * as participations from './participations.ts'
 import * as particulars from './particulars.ts'
@@ -117,6 +118,7 @@ export const contracts: object[] = [
   statistics,
   dues,
   assessments,
+  panels,
   facts,
   schemes,
   sessions,

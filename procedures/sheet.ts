@@ -1,6 +1,6 @@
 /** A register as a sheet of Excel: a column for each question, in the words people read, the same on the way out and in. */
 import type { Carried } from './carried.ts'
-import type { Answers } from './form.ts'
+import { type Answers, isMember } from './form.ts'
 import { groundAsText, groundIn } from './ground.ts'
 import type { Field, Form } from './procedure.ts'
 
@@ -22,6 +22,7 @@ export function cellOf({ type, options = {} }: Field<Carried>, value: unknown): 
   if (type === 'money') return Number(value) / 100
   if (type === 'number') return Number(value)
   if (type === 'spot' || type === 'outline') return groundAsText(value)
+  if (isMember(value)) return value.name
   const chosen = [value].flat() as string[]
   return chosen.map((one) => options[one]?.zh ?? one).join('、')
 }

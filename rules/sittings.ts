@@ -41,6 +41,36 @@ export interface Circumstances extends Frame {
   experts: readonly Party[]
 }
 
+type Spans = readonly { from: string; until: string }[]
+
+/** The same from what the platform shows, where moments are texts. */
+export function scheduleAround(
+  frame: Frame,
+  county: string,
+  units: readonly {
+    unitId: string
+    name: string
+    panel: number | null
+    away: Spans
+    seats: readonly { accountId: string; recused: boolean }[]
+  }[],
+  experts: readonly { accountId: string; name: string; away: Spans }[],
+): Circumstances {
+  const spans = (away: Spans) => away.map(({ from, until }) => ({ from: Date.parse(from), until: Date.parse(until) }))
+  return {
+    ...frame,
+    county,
+    units: units.map(({ unitId, name, panel, away, seats }) => ({
+      id: unitId,
+      name,
+      panel: panel ?? 0,
+      away: spans(away),
+      experts: seats.flatMap(({ accountId, recused }) => (recused ? [] : accountId)),
+    })),
+    experts: experts.map(({ accountId, name, away }) => ({ id: accountId, name, away: spans(away) })),
+  }
+}
+
 export interface ScheduleClash {
   what: 'DAY' | 'HOURS' | 'NO_ROOM' | 'UNIT_AWAY' | 'EXPERT_AWAY' | 'ROOM' | 'PANEL'
   unitIds: string[]

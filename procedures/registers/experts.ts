@@ -10,6 +10,12 @@ export const experts = register({
   keptBy: 'party',
   fields: {
     name: { words: { zh: '姓名', en: 'Name' }, type: 'text', listed: true },
+    member: {
+      words: { zh: '是哪位党员？选了才能邀请他参加考核。', en: 'Which member is it? Only then can they be invited to assess.' },
+      short: { zh: '对应党员', en: 'Member' },
+      type: 'member',
+      optional: true,
+    },
     unit: {
       words: { zh: '在哪里工作？', en: 'Where do they work?' },
       short: { zh: '单位及职务', en: 'Unit and office' },

@@ -28,5 +28,8 @@ export async function plantAssessment(ctx: Context, office: Node, unit: Node, ex
   )
   const seats = experts.map((accountId, n) => ({ county, sessionId, accountId, path: unit.path, name: `专家${n + 1}`, chairs: n === 0 }))
   await ctx.query(insert('assessments.seat', seats))
+  const invited = { county, assessmentId, path: office.path, state: 'ACCEPTED' }
+  const pool = seats.map(({ accountId, name }) => ({ ...invited, accountId, name, memberId: randomUUID(), postId: randomUUID() }))
+  await ctx.query(insert('assessments.expert', pool))
   return { assessmentId, sessionId }
 }

@@ -1,8 +1,13 @@
 /** Assessments 年终考核: a scheme, panels, sessions by video, results. */
 import { followingMoves } from '#organisations'
+import { provideCalendarEntries } from '#papers'
 import type { Module } from '#platform'
 import { appraisalRoutes } from './appraisal.routes.ts'
 import { appraisalTasks } from './appraisal.tasks.ts'
+import { remindJob } from './panels/announce.ts'
+import { calendarEntries } from './panels/mine.ts'
+import { panelRoutes } from './panels/routes.ts'
+import { panelTasks } from './panels/tasks.ts'
 import { routes } from './routes.ts'
 import { schemeRoutes } from './scheme.routes.ts'
 import { sessionRoutes } from './sessions.routes.ts'
@@ -12,7 +17,9 @@ import { tables, withPath } from './tables.ts'
 export const assessments: Module = {
   name: 'assessments',
   tables,
-  handlers: (services) => [...routes(), ...schemeRoutes(), ...sessionRoutes(), ...appraisalRoutes(services)],
-  tasks: async (ctx) => (await Promise.all([sessionTasks(ctx), appraisalTasks(ctx)])).flat(),
+  handlers: (services) => [...routes(), ...schemeRoutes(), ...panelRoutes(services), ...sessionRoutes(), ...appraisalRoutes(services)],
+  tasks: async (ctx) => (await Promise.all([panelTasks(ctx), sessionTasks(ctx), appraisalTasks(ctx)])).flat(),
+  provides: () => provideCalendarEntries(calendarEntries),
+  jobs: () => [remindJob],
   projections: [followingMoves('assessments', withPath)],
 }

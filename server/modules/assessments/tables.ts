@@ -1,6 +1,7 @@
 import { appraisalStates } from '#contract/appraisals'
 import { assessmentStates, bands, sessionStates } from '#contract/assessments'
 import { sessionSteps } from '#contract/sessions'
+import { conflictGrounds, expertStates } from '#contract/panels'
 import type { Placement } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
@@ -8,6 +9,11 @@ const byCounty = { placement: 'distributed', by: 'county' } as const
 export const tables: Placement[] = [
   { table: 'assessments.assessment', ...byCounty, values: { state: assessmentStates }, open: 'no persons; read by the units below' },
   { table: 'assessments.session', ...byCounty, values: { state: sessionStates } },
+  { table: 'assessments.expert', ...byCounty, values: { state: expertStates } },
+  { table: 'assessments.conflict', ...byCounty, values: { ground: conflictGrounds } },
+  { table: 'assessments.draw', ...byCounty, open: 'published to all who take part; experts stand in it by their ids alone' },
+  { table: 'assessments.vacancy', ...byCounty },
+  { table: 'assessments.plan', ...byCounty, open: 'no persons' },
   { table: 'assessments.seat', ...byCounty },
   { table: 'assessments.score', ...byCounty },
   { table: 'assessments.step', ...byCounty, values: { kind: sessionSteps } },
@@ -29,4 +35,7 @@ export const withPath = [
   'assessments.note',
   'assessments.secretary',
   'assessments.voter',
+  'assessments.expert',
+  'assessments.conflict',
+  'assessments.vacancy',
 ]

@@ -1,5 +1,5 @@
 /** A calendar as iCalendar (RFC 5545): when and where, and what it is called. Nothing about persons: whoever has the address reads it. */
-import { ICalCalendar, ICalEventStatus } from 'ical-generator'
+import { ICalAlarmType, ICalCalendar, ICalEventStatus } from 'ical-generator'
 import type { z } from 'zod'
 import type { GatheringRow } from '#contract/meetings'
 import type { Revision } from '#meetings'
@@ -13,8 +13,25 @@ const refreshSeconds = 3600
 /** Where no end is planned, it is as long as such gatherings usually are (PLAN-DAY). */
 const minutesOf = (row: Dated) => sittingOf({ ...row, groupId: null, kinds: row.segments.map(({ kind }) => kind) }).minutes
 
+/** Something of a later module in somebody's own calendar. The program reminds of it. */
+export interface CalendarEntry {
+  id: string
+  title: string
+  place: string
+  start: string
+  end: string
+  revision: { number: number; at: Date }
+}
+
+const alarmSeconds = 15 * 60
+
 /** @param revisions by gathering; the same record is the same text each time it is asked for */
-export function writeCalendar(name: string, rows: readonly Dated[], revisions: ReadonlyMap<string, Revision>): string {
+export function writeCalendar(
+  name: string,
+  rows: readonly Dated[],
+  revisions: ReadonlyMap<string, Revision>,
+  entries: readonly CalendarEntry[] = [],
+): string {
   const calendar = new ICalCalendar({ name, prodId: '//Yigongli//Yigongli//ZH', ttl: refreshSeconds, timezone: null })
   for (const row of rows) {
     const start = new Date(row.plannedStart)
@@ -29,5 +46,17 @@ export function writeCalendar(name: string, rows: readonly Dated[], revisions: R
       status: row.state === 'CANCELLED' ? ICalEventStatus.CANCELLED : ICalEventStatus.CONFIRMED,
     })
   }
+  for (const { id, title, place, start, end, revision } of entries)
+    calendar.createEvent({
+      id: `${id}@yigongli`,
+      start: new Date(start),
+      end: new Date(end),
+      sequence: revision.number,
+      stamp: revision.at,
+      summary: title,
+      location: place,
+      status: ICalEventStatus.CONFIRMED,
+      alarms: [{ type: ICalAlarmType.display, trigger: alarmSeconds }],
+    })
   return calendar.toString()
 }

@@ -10,7 +10,7 @@ import { reachOf, listMine, listOwnGatherings, revisionsOf } from '#meetings'
 import { namesOf } from '#organisations'
 import { cannot, type Context, DomainError, inNameOf, type Node, type Post, sentAgain, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { writeCalendar } from './calendar.ts'
+import { type CalendarEntry, writeCalendar } from './calendar.ts'
 
 type Shown = z.output<typeof contract.Feed>
 
@@ -72,6 +72,14 @@ export async function revoke(ctx: Context, id: string): Promise<void> {
   await ctx.get(sql<{ id: string }>`delete from papers.feed where id = ${id} and account_id = ${ctx.account.id} returning id`)
 }
 
+type Entries = (ctx: Context) => Promise<CalendarEntry[]>
+let entriesOf: Entries = () => Promise.resolve([])
+
+/** What a later module puts into the caller's own calendar (`Module.provides`). */
+export function provideCalendarEntries(provided: Entries): void {
+  entriesOf = provided
+}
+
 /** Days before and after today that a calendar shows: thirteen months each way, as the phone keeps them. */
 const shownDays = 396
 /** More than any organisation holds itself in that time. */
@@ -90,11 +98,12 @@ export async function read(ctx: Context, services: Services, token: string): Pro
     ctx.as(inNameOf({ id: owner, name, subjectId, posts }, post), work)
   if (feed.organisationId === null) {
     const home = posts.find((post) => post.role === 'MEMBER')
-    if (home === undefined) throw new DomainError('NOT_FOUND')
+    const entries = await asOwner(null, entriesOf)
+    if (home === undefined && entries.length === 0) throw new DomainError('NOT_FOUND')
     // A guest's gatherings lie in the county of the host.
     const counties = [...new Set(posts.filter(({ role }) => role === 'MEMBER' || role === 'GUEST').map(({ node }) => node.county))]
-    const { items } = await asOwner(home, (part) => listMine(part, counties, { limit: mostRows }))
-    return writeCalendar('我的组织生活', items, await revisionsOf(ctx, items))
+    const { items } = home === undefined ? { items: [] } : await asOwner(home, (part) => listMine(part, counties, { limit: mostRows }))
+    return writeCalendar('我的组织生活', items, await revisionsOf(ctx, items), entries)
   }
   const node = await services.hierarchy.find(ctx, feed.organisationId)
   const post = node === undefined ? undefined : readingPost(posts, node)

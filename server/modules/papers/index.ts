@@ -5,6 +5,8 @@ import { caseRoutes } from './caseRoutes.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
+export type { CalendarEntry } from './calendar.ts'
+export { provideCalendarEntries } from './feeds.ts'
 export { finished } from './caseWords.ts'
 export { fonts } from './fonts.ts'
 export { handlePaper } from './handlePaper.ts'

@@ -8,7 +8,19 @@ import { Day } from '#contract/words'
 import { spell } from '#areas'
 import { findPlacesNamed, sayOfAgencies } from '#agencies'
 import { type Context, DomainError, insert, inTurn, type Node, Scope, type Sentence, type Services, sql, wrong } from '#platform'
-import { amiss, type Answers, type Carried, type Cell, cellOf, filled, headOf, nameField, type Register, untilHead } from '#procedures'
+import {
+  amiss,
+  type Answers,
+  type Carried,
+  type Cell,
+  cellOf,
+  filled,
+  headOf,
+  isMember,
+  nameField,
+  type Register,
+  untilHead,
+} from '#procedures'
 import { findRegister } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { asPolygon, misplaced } from './ground.ts'
@@ -48,7 +60,7 @@ function foundBy({ fields }: Defined, answers: Answers, name: string): string {
   const words = said.flatMap(([key, answer]) =>
     [answer].flat().flatMap((one) => {
       const option = fields[key]?.options?.[String(one)]
-      return option === undefined ? [String(one)] : [option.zh, option.en]
+      return option === undefined ? [isMember(one) ? one.name : String(one)] : [option.zh, option.en]
     }),
   )
   return [...words, pinyin, initials].join(' ').toLowerCase()
@@ -267,7 +279,9 @@ export async function putAll(
     if (elsewhere !== undefined) return { verdict: 'wrong', why: elsewhere }
     const before = known.get(`${place.id} ${called(register, said)}`)
     const kept = Object.entries(before?.answers ?? {}).filter(([key]) => !asks.includes(key))
-    const whole = { ...Object.fromEntries(kept), ...said }
+    // A sheet knows only the name of a member: as long as that stands, it is who it was.
+    const same = Object.entries(before?.answers ?? {}).filter(([key, was]) => isMember(was) && said[key] === was.name)
+    const whole = { ...Object.fromEntries(kept), ...said, ...Object.fromEntries(same) }
     const fault = faultIn(ctx, register, whole)
     if (fault !== undefined) {
       const { zh, en } = fault.sentence

@@ -1,0 +1,92 @@
+/** Telling people of their sessions: once when the schedule is announced, again when theirs has changed, the day before, and on the day. */
+import { cannot, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
+import { clockOf, dayOf, momentOn, type Sentence } from '#rules'
+import type { Assessment } from '../read.ts'
+import { clashesOf, mustHavePlan, standingOf, untold } from './plan.ts'
+import { diary, mustBeOpen, of } from './pool.ts'
+import { holdUnits, inTime, listUnits, momentInWords, officeOf, peopleOfUnit, sits, sitting, type Unit, unitsOf } from './units.ts'
+
+/** One notice for each person of these sessions; an expert's names all that they have among `all`. */
+async function noticesOf(ctx: Context, units: readonly Unit[], all: readonly Unit[], notice: Omit<Notice, 'accountId' | 'body' | 'href'>) {
+  const notices: Notice[] = []
+  const add = (accountId: string, body: Sentence, part: string) => {
+    const once = notice.once.replace('…', part)
+    notices.push({ ...notice, accountId, body, href: diary, once, insteadOf: once.slice(0, once.lastIndexOf(':')) })
+  }
+  for (const accountId of new Set(units.flatMap(sitting).map((seat) => seat.accountId))) {
+    const lines = inTime(all.filter((unit) => sits(unit, accountId))).map((each) => ({ ...each, ...momentInWords(each.start) }))
+    const zh = lines.map((line) => `${line.zh} ${line.unitName}（${line.room}号考核室）`).join('；')
+    add(accountId, { zh: `${zh}。`, en: `${lines.map((line) => `${line.en}: ${line.unitName}, room ${line.room}`).join('; ')}.` }, 'expert')
+  }
+  for (const { unitId, unitName, talkStart, end } of inTime(units)) {
+    const { zh, en } = momentInWords(talkStart)
+    const body = {
+      zh: `${unitName}：${zh}–${clockOf(end)}（北京时间）视频连线，用手机就行，不用准备材料。`,
+      en: `${unitName}: ${en}–${clockOf(end)} (Beijing time), by video. A phone is enough, and nothing is to be prepared.`,
+    }
+    for (const accountId of await peopleOfUnit(ctx, unitId)) add(accountId, body, unitId)
+  }
+  return notices
+}
+
+/** @returns how many sessions were new to their people @throws DomainError WRONG_STATE, SCHEDULE_CLASHES */
+export async function announce(ctx: Context, assessment: Assessment): Promise<number> {
+  mustBeOpen(assessment)
+  const standing = await standingOf(ctx, assessment, holdUnits)
+  const { reading, talk } = mustHavePlan(standing).frame
+  const [clash] = clashesOf(standing)
+  if (clash !== undefined) {
+    const sentence = { zh: `日程还有冲突：${clash.sentence.zh}`, en: `The schedule still clashes: ${clash.sentence.en}` }
+    throw new DomainError('SCHEDULE_CLASHES', { sentence })
+  }
+  const { county, id, title, organisationName } = assessment
+  const changed = untold(standing)
+  if (changed.some(({ start }) => start < ctx.now.getTime()))
+    throw cannot('WRONG_STATE', '有的场次时间已经过去，请重新排一次。', 'Some times are past by now: solve it again.')
+  if (changed.length === 0) return 0
+  for (const { unitId, room, start, minutes } of changed.map((each) => ({ ...each, minutes: reading + talk }))) {
+    const before = standing.units.find((unit) => unit.unitId === unitId)
+    const staysTrue = before?.isConfirmed === true && before.startsAt !== null && new Date(before.startsAt).getTime() === start
+    const told = { room, startsAt: new Date(start), minutes, readingMinutes: reading, announcedAt: ctx.now, isConfirmed: staysTrue }
+    await ctx.query(update('assessments.session', { county, assessment_id: id, unit_id: unitId }, told))
+  }
+  await ctx.query(sql`update assessments.draw set is_published = true where ${of(assessment)}`)
+  const all = (await unitsOf(ctx, assessment)).filter(({ state }) => state === 'WAITING')
+  const isFirst = standing.units.every(({ startsAt }) => startsAt === null)
+  const concerned = all.filter((unit) => changed.some(({ unitId }) => unitId === unit.unitId))
+  const notices = await noticesOf(ctx, concerned, all, {
+    kind: 'assessments.schedule',
+    title: isFirst
+      ? { zh: `${title}的日程`, en: `The schedule of ${title}` }
+      : { zh: `${title}的日程有变动`, en: `${title}: your time has changed` },
+    because: { zh: `${organisationName}安排了您参加的考核。`, en: `${organisationName} has scheduled a session of yours.` },
+    once: `assessments.schedule:${id}:…:${ctx.now.getTime()}`,
+  })
+  await notify(ctx, notices)
+  ctx.happened('assessments.schedule.announced', officeOf(assessment), id, { person: null, rows: changed.length })
+  return changed.length
+}
+
+/** At 16:00 of tomorrow's sessions, at 07:00 of today's. */
+export const remindJob: Job = {
+  name: 'assessments.remindOfSessions',
+  cron: '0 8,23 * * *',
+  async work(ctx) {
+    const day = dayOf(new Date(ctx.now.getTime() + 12 * 3_600_000))
+    const isToday = day === dayOf(ctx.now)
+    const from = new Date(momentOn(day, '00:00'))
+    const units = await listUnits(
+      ctx,
+      sql`state = 'WAITING' and starts_at >= ${from} and starts_at < ${from}::timestamptz + interval '24 hours'`,
+    )
+    for (const [id, own] of Map.groupBy(units, ({ assessmentId }) => assessmentId)) {
+      const notices = await noticesOf(ctx, own, own, {
+        kind: 'assessments.reminder',
+        title: isToday ? { zh: '今天有考核', en: 'An assessment today' } : { zh: '明天有考核', en: 'An assessment tomorrow' },
+        because: { zh: '日程里有您的场次。', en: 'The schedule has a session of yours.' },
+        once: `assessments.reminder:${id}:…:${day}${isToday ? '' : '-eve'}`,
+      })
+      await notify(ctx, notices)
+    }
+  },
+}

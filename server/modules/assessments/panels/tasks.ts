@@ -1,0 +1,106 @@
+/** What waits for the office, for an expert and for a unit, up to the day of the sessions. */
+import { holds } from '#contract/roles'
+import type { Context, Post, Sentence, Task } from '#platform'
+import { clockOf, dayOf } from '#rules'
+import { type Assessment, listHeld } from '../read.ts'
+import { appointedTo, cannotCome, invitedTo } from './mine.ts'
+import { clashesOf, placedOf, standingOf, untold } from './plan.ts'
+import { diary } from './pool.ts'
+import { vacanciesOf } from './recusal.ts'
+import { appointmentOf, inTime, isAhead, momentInWords, sits } from './units.ts'
+
+type Said = [what: string, href: string, title: Sentence, note: Sentence, act: Sentence]
+
+async function ofOffice(ctx: Context, assessment: Assessment): Promise<Said[]> {
+  const [standing, vacancies] = await Promise.all([standingOf(ctx, assessment), vacanciesOf(ctx, assessment)])
+  const { units, pool } = standing
+  const [panels, schedule] = [`/console/panels?assessment=${assessment.id}`, `/console/schedule?assessment=${assessment.id}`]
+  const ofIt = { zh: assessment.title, en: assessment.title }
+  if (pool.length === 0) return [['invite', panels, { zh: '邀请考核专家', en: 'Invite the experts' }, ofIt, { zh: '去邀请', en: 'Invite' }]]
+  if (units.some(({ panel }) => panel === null)) {
+    const agreed = pool.filter(({ state }) => state === 'ACCEPTED').length
+    const note = { zh: `邀请了${pool.length}位，${agreed}位已答应。`, en: `${pool.length} are invited, and ${agreed} have accepted.` }
+    return [['draw', panels, { zh: '抽签分专家组', en: 'Draw the panels' }, note, { zh: '去抽签', en: 'Draw' }]]
+  }
+  const said: Said[] = []
+  const toPanels = { zh: '去处理', en: 'See to it' }
+  for (const { accountId, name, conflicts } of pool)
+    for (const { unitId, unitName } of units.filter(
+      (unit) => sits(unit, accountId) && conflicts.some((each) => each.unitId === unit.unitId),
+    )) {
+      const title = { zh: `${name}应当回避${unitName}`, en: `${name} should stand aside from ${unitName}` }
+      const note = { zh: '抽签以后，记录里有了任职或组织关系。', en: 'Since the draw the records show a post or a membership there.' }
+      said.push([`recuse ${accountId} ${unitId}`, panels, title, note, toPanels])
+    }
+  const empty = units.filter(
+    ({ id, state }) => state !== 'SETTLED' && vacancies.some((each) => each.sessionId === id && each.drawnId === null),
+  )
+  const names = empty.map(({ unitName }) => unitName)
+  if (empty.length > 0)
+    said.push([
+      'fill',
+      panels,
+      { zh: '专家组缺人，请邀请后补抽', en: 'A panel lacks an expert' },
+      { zh: names.join('、'), en: names.join(', ') },
+      toPanels,
+    ])
+  const [clash] = clashesOf(standing)
+  if (placedOf(standing).length < units.length)
+    said.push(['schedule', schedule, { zh: '排考核日程', en: 'Make the schedule' }, ofIt, { zh: '去排', en: 'Make it' }])
+  else if (clash !== undefined)
+    said.push(['mend', schedule, { zh: '考核日程有冲突', en: 'The schedule clashes' }, clash.sentence, { zh: '去调整', en: 'Mend it' }])
+  else if (untold(standing).length > 0)
+    said.push(['announce', schedule, { zh: '发出考核日程', en: 'Announce the schedule' }, ofIt, { zh: '去发出', en: 'Announce' }])
+  const today = inTime(units.filter(isAhead)).filter(({ start }) => dayOf(new Date(start)) === dayOf(ctx.now)).length
+  if (today > 0) {
+    const title = { zh: `今天还有${today}场考核`, en: `Sessions left today: ${today}` }
+    said.push(['desk', `/console/desk?assessment=${assessment.id}`, title, ofIt, { zh: '打开专家席', en: 'Open the desk' }])
+  }
+  return said
+}
+
+const taskOf = (post: Post, id: string, [what, href, title, note, act]: Said): Task => ({
+  key: `assessments.panels ${what} ${id}`,
+  kind: `assessments.${what.split(' ')[0]}`,
+  title,
+  note,
+  act,
+  href,
+  postId: post.id,
+  since: null,
+  due: null,
+})
+
+export async function panelTasks(ctx: Context): Promise<Task[]> {
+  const { post } = ctx.caller
+  if (post === null) return []
+  const tasks: Task[] = []
+  const answer = { zh: '答复', en: 'Answer' }
+  if (holds(post.role, 'run:assessment', true))
+    for (const assessment of (await listHeld(ctx, post.node)).filter(({ state }) => state === 'PUBLISHED' || state === 'BEGUN'))
+      tasks.push(...(await ofOffice(ctx, assessment)).map((said) => taskOf(post, assessment.id, said)))
+  if (holds(post.role, 'score:assessment', true))
+    for (const { id, title, organisationName, invitedAt } of (await invitedTo(ctx, post)).filter((each) => each.answer === 'INVITED')) {
+      const asked = { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` }
+      const note = {
+        zh: `${organisationName}。有亲属在被考核单位的，请一并申报。`,
+        en: `${organisationName}. Say so if you have kin in a unit.`,
+      }
+      tasks.push({ ...taskOf(post, id, ['invited', diary, asked, note, answer]), since: dayOf(new Date(invitedAt)) })
+    }
+  if (holds(post.role, 'answer:assessment', true)) {
+    const open = (await appointedTo(ctx, post)).filter((unit) => unit.state === 'WAITING' && !unit.isConfirmed && !cannotCome(unit))
+    for (const { sessionId, start, talkStart } of open.flatMap(appointmentOf)) {
+      if (Date.parse(start) <= ctx.now.getTime()) continue
+      const { zh, en } = momentInWords(talkStart)
+      const title = { zh: `${zh} 视频考核，能参加吗？`, en: `Can you be assessed by video on ${en}?` }
+      const note = { zh: '用手机就行，不用准备材料。', en: 'A phone is enough, and nothing is to be prepared.' }
+      tasks.push({
+        ...taskOf(post, sessionId, ['appointment', diary, title, note, answer]),
+        due: dayOf(new Date(start)),
+        time: clockOf(start),
+      })
+    }
+  }
+  return tasks
+}

@@ -1,0 +1,72 @@
+/** Panels and their schedule for tests, through the contract. */
+import { randomUUID } from 'node:crypto'
+import type { BodyIn } from '#contract/operation'
+import * as contract from '#contract/panels'
+import { addDays, dayOf, worksOn } from '#rules'
+import type { Person } from './person.ts'
+
+export interface OfAssessment {
+  organisationId: string
+  assessmentId: string
+}
+
+/** The first working day after this one, today unless told. */
+export function nextWorkingDay(after = dayOf(new Date())): string {
+  const day = addDays(after, 1)
+  return worksOn(day, '530000') ? day : nextWorkingDay(day)
+}
+
+/** Four times in four rooms: 16 sessions of an hour and a half in one day, beside the 11 and the 4 days of former years. */
+export const bureauDay = (day = nextWorkingDay()) => ({
+  frame: {
+    days: [day],
+    hours: [
+      { from: '08:30', until: '12:00' },
+      { from: '14:00', until: '17:30' },
+    ],
+    reading: 30,
+    talk: 60,
+    pause: 15,
+    rooms: 4,
+  },
+  former: [
+    { how: '赴各州市实地考核', days: 11, experts: 30 },
+    { how: '在指挥中心连线', days: 4, experts: 30 },
+  ],
+})
+
+export const readPanels = (office: Person, params: OfAssessment) => office.call(contract.getPanels, { params })
+
+/** Members who have accounts. All know party work, and every other one engineering too. */
+export const inviteMembers = (office: Person, params: OfAssessment, memberIds: readonly string[]) =>
+  office.call(contract.inviteExperts, {
+    params,
+    body: {
+      experts: memberIds.map((memberId, n) => ({
+        memberId,
+        fields: n % 2 === 0 ? ['PARTY' as const, 'ENGINEERING' as const] : ['PARTY' as const],
+      })),
+    },
+  })
+
+/** Six panels of five unless told. */
+export const drawPanels = (office: Person, params: OfAssessment, body: Partial<BodyIn<typeof contract.putDraw>> = {}) =>
+  office.call(contract.putDraw, {
+    params: { ...params, drawId: randomUUID() },
+    body: { panels: 6, size: 5, fields: ['PARTY', 'ENGINEERING'], ...body },
+  })
+
+/** Solves and announces. @returns each unit with its session, seats and time @throws Error with the obstacle */
+export async function scheduleAndAnnounce(office: Person, params: OfAssessment, body: BodyIn<typeof contract.putSchedule> = bureauDay()) {
+  const { obstacle } = await office.call(contract.putSchedule, { params, body })
+  if (obstacle !== null) throw new Error(obstacle.sentence.en)
+  await office.call(contract.announceSchedule, { params, body: {} })
+  return (await readPanels(office, params)).units
+}
+
+/** The same person in the post that came with their invitation. */
+export async function asExpert(person: Person): Promise<Person> {
+  const [invitation] = (await person.call(contract.listMyAssessing)).invitations
+  if (invitation === undefined) throw new Error('this person was not invited')
+  return person.as(invitation.postId)
+}
