@@ -27,6 +27,7 @@ import * as files from './files.ts'
 import * as georeport from './georeport.ts'
 import * as groups from './groups.ts'
 import * as hosts from './hosts.ts'
+import * as hybrid from './hybrid.ts'
 import * as identity from './identity.ts'
 import * as life from './life.ts'
 import * as maps from './maps.ts'
@@ -52,6 +53,7 @@ import * as record from './record.ts'
 import * as registers from './registers.ts'
 import * as reports from './reports.ts'
 import * as reviews from './reviews.ts'
+import * as rooms from './rooms.ts'
 import * as savings from './savings.ts'
 import * as services from './services.ts'
 import * as shown from './shown.ts'
@@ -94,11 +96,13 @@ export const contracts: object[] = [
   registers,
   maps,
   stations,
+  rooms,
   members,
   groups,
   admission,
   meetings,
   attendance,
+  hybrid,
   record,
   exemptions,
   study,

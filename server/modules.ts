@@ -29,6 +29,7 @@ import { statistics } from './modules/statistics/index.ts'
 import { study } from '#study'
 import { registers } from '#registers'
 import { reports } from '#reports'
+import { rooms } from '#rooms'
 import { sync } from '#sync'
 import { transfers } from './modules/transfers/index.ts'
 import type { Module } from '#platform'
@@ -48,6 +49,7 @@ export const modules: readonly Module[] = [
   reports,
   partners,
   stations,
+  rooms,
   meetings,
   standing,
   study,

@@ -120,6 +120,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     metrics,
     hierarchy,
     outgoing,
+    digests: options.digests,
     proofs: new Proofs(options.secrets, options.demo),
     log,
     tasks: (ctx) =>

@@ -52,7 +52,7 @@ export { migrate } from './migrate.ts'
 export type { Module, Services } from './module.ts'
 export { Channels, channelsOf, chooseSms, reachedByPhone, subscribe, unsubscribe } from './notifyChannels.ts'
 export { pushKeyOf } from './notifyPush.ts'
-export { type DigestGateway, forgetNotices, mayDisturb, type Notice, notify, sendDigests, takeBack, tell } from './notify.ts'
+export { type DigestGateway, forgetNotices, mayDisturb, type Notice, notify, sendAtOnce, sendDigests, takeBack, tell } from './notify.ts'
 export {
   catchUp,
   countAsRead,

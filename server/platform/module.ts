@@ -11,6 +11,7 @@ import type { Files } from './files.ts'
 import type { Counted } from './measures.ts'
 import type { Metrics } from './metrics.ts'
 import type { Outgoing } from './outgoing.ts'
+import type { DigestGateway } from './notify.ts'
 import type { Pool } from './database.ts'
 import type { Perform, PerformTogether } from './perform.ts'
 import type { Projection } from './projections.ts'
@@ -32,6 +33,8 @@ export interface Services {
   hierarchy: Hierarchy
   /** Text messages, written with the act they belong to. */
   outgoing: Outgoing
+  /** Web Push and text messages, as each person has chosen; for `sendAtOnce`. */
+  digests: DigestGateway
   /** Codes and passwords. */
   proofs: Proofs
   log: Logger

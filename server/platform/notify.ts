@@ -129,6 +129,20 @@ export async function sendDigests(within: Within, gateway: DigestGateway): Promi
   return told.length === digests.length ? digests.length : 0
 }
 
+/** Wakes these people now, whatever the hour and beside their digest, for what cannot wait. A way that fails is not tried again. */
+export async function sendAtOnce(
+  within: Within,
+  gateway: DigestGateway,
+  accountIds: readonly string[],
+  item: Digest['items'][number],
+): Promise<void> {
+  const sent = await Promise.allSettled(
+    accountIds.map(async (accountId) => ({ accountId, ids: [], items: [item], ...(await gateway.send(accountId, [item], within)) })),
+  )
+  const told = sent.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
+  await within((ctx) => writeDown(ctx, told))
+}
+
 /** Who has something new and has not been told today; nobody by night. */
 async function choose(ctx: Context): Promise<Digest[]> {
   if (!mayDisturb(ctx.now)) return []

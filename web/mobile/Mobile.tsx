@@ -1,10 +1,11 @@
 /** The phone: its pages by address, inside the session. Home comes with the first visit, the others when they are opened. */
 import { type ComponentType, lazy, Suspense, useEffect } from 'react'
 import { Route, Switch } from 'wouter'
+import { isOffice } from '#contract/roles'
 import { DemoBanner } from '../shared/DemoBanner.tsx'
 import { isKiosk, kept } from '../shared/device.ts'
 import { LocalRules } from '../shared/localRules.ts'
-import { InPostAt, type Post, SessionGate } from '../shared/session.tsx'
+import { InPostAt, type Post, SessionGate, useSession } from '../shared/session.tsx'
 import { Loading } from '../shared/states.tsx'
 import { Home } from './home/Home.tsx'
 import { MyReports } from './home/MyReports.tsx'
@@ -95,6 +96,14 @@ const Dues = lazy(async () => ({ default: (await import('./dues/Dues.tsx')).Dues
 const Admissions = lazy(async () => ({ default: (await import('./admission/Admissions.tsx')).Admissions }))
 const Proposals = lazy(async () => ({ default: (await import('./transfers/Proposals.tsx')).Proposals }))
 const Floating = lazy(async () => ({ default: (await import('./floating/Floating.tsx')).Floating }))
+const rooms = () => import('./rooms/RoomPages.tsx')
+const RoomPage = lazy(async () => ({ default: (await rooms()).RoomPage }))
+const ByVideo = lazy(async () => ({ default: (await rooms()).GatheringByVideo }))
+const Invited = lazy(async () => ({ default: (await rooms()).Invited }))
+const Calls = lazy(async () => {
+  await firstPageShown()
+  return { default: (await import('./rooms/Calls.tsx')).Calls }
+})
 const Prepared = lazy(async () => {
   await firstPageShown()
   return { default: (await import('./carry/Prepared.tsx')).Prepared }
@@ -112,8 +121,11 @@ const TrustAhead = lazy(async () => {
 
 const laterMilliseconds = 15_000
 
-/** What draws nothing. Each begins when it is there, whichever the others wait for. */
-const behind = isKiosk ? [] : Object.entries({ Prepared, HandIn, TrustAhead })
+/** Only who has an office is called, so two million phones of members hold no line open. */
+const CallsOfOffices = () => useSession().me.posts.some(({ role }) => isOffice(role)) && <Calls />
+
+/** What no page waits for. Each begins when it is there, whichever the others wait for. */
+const behind = isKiosk ? [] : Object.entries({ Prepared, HandIn, TrustAhead, CallsOfOffices })
 
 /** Waits until the browser has nothing more urgent to do; one that does not say so (Safari) is given half a second. */
 function firstPageShown(): Promise<void> {
@@ -134,6 +146,7 @@ const gatheringPages: Record<string, ComponentType<GatheringPath>> = {
   '/leave': Leave,
   '/patrol': Patrol,
   '/door': Door,
+  '/video': ByVideo,
 }
 
 /** A phone begins with the post that has work to do on it. */
@@ -154,6 +167,7 @@ export function Mobile() {
         </Route>
         <Route path="/snap/:id?">{({ id }: { id?: string }) => <Snap key={id} id={id} />}</Route>
         <Route path="/rate/:id">{({ id = '' }: { id?: string }) => <Rate caseId={id} />}</Route>
+        <Route path="/invited/:id">{({ id = '' }: { id?: string }) => <Invited key={id} invitationId={id} />}</Route>
         <Route path="/nearby">
           <Near back="/" />
         </Route>
@@ -222,6 +236,7 @@ function Inside() {
             <Near />
           </Route>
           <Route path="/reports/:id?">{({ id }: { id?: string }) => <OnTheRoad key={id} caseId={id} />}</Route>
+          <Route path="/rooms/:id">{({ id = '' }: { id?: string }) => <RoomPage roomId={id} />}</Route>
           <Route path="/desk" component={Desk} />
           <Route path="/roster" component={Roster} />
           <Route path="/below" component={Below} />

@@ -7,7 +7,7 @@ import { GatheringPage } from './gathering/GatheringPage.tsx'
 import { GovernancePage } from './governance/GovernancePage.tsx'
 import { NoPost } from './NoPost.tsx'
 import { OverviewPage } from './overview/OverviewPage.tsx'
-import { useAwake } from './useAwake.ts'
+import { useAwake } from '../shared/useAwake.ts'
 
 const NoticeScreen = lazy(async () => ({ default: (await import('./station/NoticeScreen.tsx')).NoticeScreen }))
 

@@ -1,11 +1,13 @@
 /** Gatherings: planned, told, held, recorded, confirmed, archived (domain.md §2). */
 import { provideOpenWork } from '#organisations'
+import { roomKinds } from '#rooms'
 import type { Module } from '#platform'
 import { cancelAfterEnd, followOrganisations, keepRosters, openAt } from './follow.ts'
 import { measures } from './measures.ts'
 import { routes } from './routes.ts'
 import { seed } from './seed.ts'
 import { tables } from './tables.ts'
+import { ofGatherings, toJoin } from './video.ts'
 
 export {
   type AboutGathering,
@@ -37,7 +39,11 @@ export const meetings: Module = {
   name: 'meetings',
   tables,
   handlers: routes,
-  provides: () => provideOpenWork(openAt),
+  provides() {
+    provideOpenWork(openAt)
+    roomKinds.set('gathering', ofGatherings)
+  },
+  tasks: toJoin,
   measures,
   projections: [followOrganisations, cancelAfterEnd, keepRosters],
   seed,

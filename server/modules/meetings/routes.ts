@@ -3,6 +3,7 @@ import type { BodyOf, Operation, ReturnsOf } from '#contract/operation'
 import * as recording from '#contract/record'
 import * as attendance from '#contract/attendance'
 import * as exemptions from '#contract/exemptions'
+import * as hybrid from '#contract/hybrid'
 import {
   type Call,
   type Context,
@@ -34,6 +35,7 @@ import { list } from './search.ts'
 import { sign } from './sign.ts'
 import { currentCode, signIn } from './signin.ts'
 import { assertMay, mayDo } from './states.ts'
+import { openVideo, videoOf } from './video.ts'
 import { get, read } from './whole.ts'
 
 /** What is reached through a group has the group's address: its leader cannot go by the branch's. */
@@ -119,6 +121,8 @@ export function routes(services: Services): Handled[] {
     step(attendance.decideContribution, (ctx, branch, id, { counts }, { params }) =>
       decide(ctx, branch, id, params.contributionId, counts),
     ),
+    handle(hybrid.getVideo, async (ctx, { node, params }) => videoOf(ctx, await reachOf(ctx, node), params.gatheringId)),
+    handle(hybrid.openVideo, async (ctx, { node, params }) => openVideo(ctx, await reachOf(ctx, node), params.gatheringId)),
     step(recording.putRecord, record),
     step(recording.signRecord, (ctx, branch, id, { version }) => sign(ctx, branch, id, version)),
     handleGuarded(

@@ -1,9 +1,9 @@
 /** The office face: the rail of work areas, the organisation one looks at on top, and the page. */
-import { useEffect, useState } from 'react'
+import { lazy, Suspense, useEffect, useState } from 'react'
 import { Redirect, Route, Router, Switch, useLocation, useSearch } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
-import { TruthLine } from '../../shared/states.tsx'
+import { Loading, TruthLine } from '../../shared/states.tsx'
 import { useNews } from '../../shared/useNews.ts'
 import { Find } from '../find/Find.tsx'
 import { OrganisationTree } from '../tree/OrganisationTree.tsx'
@@ -14,6 +14,9 @@ import { useMay, usePages } from './may.ts'
 import { Own } from './Own.tsx'
 import { Rail } from './Rail.tsx'
 import { Selected } from './Selected.tsx'
+
+const Calls = lazy(async () => ({ default: (await import('../rooms/Calls.tsx')).Calls }))
+const RoomPage = lazy(async () => ({ default: (await import('../rooms/RoomPage.tsx')).RoomPage }))
 
 /** Is there room for the tree beside the page? As in narrow.css. */
 const isWide = () => matchMedia('(min-width: 720px)').matches
@@ -72,9 +75,19 @@ function Inside() {
         <Switch>
           {reads && <Route path="/floating/*?">{({ '*': rest }) => <ToFloating organisationId={post.organisationId} rest={rest} />}</Route>}
           {reads && <Route path="/o/:organisationId/*?">{({ organisationId }) => <Selected organisationId={organisationId} />}</Route>}
+          <Route path="/rooms/:roomId">
+            {({ roomId }) => (
+              <Suspense fallback={<Loading />}>
+                <RoomPage roomId={roomId} />
+              </Suspense>
+            )}
+          </Route>
           <Route>{page !== undefined && pagesOf().includes(page) ? <Own page={page} /> : <Redirect to="/" replace />}</Route>
         </Switch>
       </main>
+      <Suspense>
+        <Calls />
+      </Suspense>
       {finding && <Find organisationId={reads ? scope : null} onClose={() => setFinding(false)} />}
     </div>
   )

@@ -1,5 +1,5 @@
 import { LeftOutlined } from '@ant-design/icons'
-import { useState } from 'react'
+import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { segmentKinds } from '#contract/meetings'
 import type { GatheringStep } from '#contract/steps'
@@ -25,6 +25,8 @@ import { RecordSheet } from './RecordSheet.tsx'
 import { RollCall } from './RollCall.tsx'
 import { SignInCode } from './SignInCode.tsx'
 import { Steps } from './Steps.tsx'
+
+const GatheringVideo = lazy(async () => ({ default: (await import('../rooms/GatheringVideo.tsx')).GatheringVideo }))
 
 interface GatheringPageProps {
   selectedId: string
@@ -72,6 +74,7 @@ function Whole({ gathering }: { gathering: Gathering }) {
       <Heading gathering={gathering} />
       <div className="columns uneven">
         <div className="stack cards">
+          <Suspense>{gathering.mode !== 'ONSITE' && <GatheringVideo key={gathering.id} gathering={gathering} />}</Suspense>
           {can('plan') && <Plan gathering={gathering} />}
           {records && <RollCall gathering={gathering} />}
           {records && <Minutes gathering={gathering} />}

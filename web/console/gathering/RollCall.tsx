@@ -1,8 +1,9 @@
 import { Button } from 'antd'
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useT } from '../../shared/i18n.ts'
 import { isOnTheWay, restOf } from '../../shared/rollCall.ts'
 import { useRollParts } from '../../shared/rollParts.tsx'
+import { Proposed } from '../../shared/room/late.ts'
 import { Empty } from '../../shared/states.tsx'
 import { useUndo } from '../frame/undo.tsx'
 import { type RollRow, useRoll, useRollCall } from './roll.tsx'
@@ -84,6 +85,11 @@ export function RollCall({ gathering }: { gathering: Gathering }) {
           </button>
         </p>
       )}
+      <Suspense>
+        {gathering.mode !== 'ONSITE' && (
+          <Proposed gathering={gathering} rows={rows} markOnline={(those) => mark(those, 'PRESENT_ONLINE')} />
+        )}
+      </Suspense>
       {finder}
       {rows.length === 0 ? (
         <Empty text={t('console.roll.empty')} />

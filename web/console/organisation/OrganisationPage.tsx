@@ -1,7 +1,9 @@
+import { Suspense } from 'react'
 import { getOrganisation } from '#contract/organisations'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
+import { CallButton } from '../../shared/room/late.ts'
 import { DayField } from '../field/DayField.tsx'
 import { useToday } from '../field/today.ts'
 import { Answer } from '../frame/Answer.tsx'
@@ -48,6 +50,13 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
               {t('console.organisation.backToToday')}
             </button>
           </>
+        )}
+        {organisation.dissolvedOn === null && (
+          <span className="toolbar-end">
+            <Suspense>
+              <CallButton key={organisation.id} organisationId={organisation.id} />
+            </Suspense>
+          </span>
         )}
       </div>
       {asOf !== undefined && asOf < organisation.establishedOn ? (

@@ -1,6 +1,6 @@
 /** One entry: what it says, how it came to that, and the form that puts it right. */
 import { Button } from 'antd'
-import { useState } from 'react'
+import { Suspense, useState } from 'react'
 import { getEntry, putEntry } from '#contract/registers'
 import type { Answers } from '#procedures'
 import { answersInWords } from '../../shared/cases/said.ts'
@@ -9,6 +9,7 @@ import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { CodePicture } from '../../shared/CodePicture.tsx'
 import { platformOrigin } from '../../shared/origin.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
+import { CallButton } from '../../shared/room/late.ts'
 import { CaseForm } from '../cases/CaseForm.tsx'
 import { DayField } from '../field/DayField.tsx'
 import { Field } from '../field/Field.tsx'
@@ -52,6 +53,10 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
                 entry.until !== null && [t('console.registers.until'), showDay(entry.until, language)],
               ]}
             />
+            <Suspense>
+              {register.isPlace && <CallButton key={entryId} organisationId={entryId} />}
+              {register.code === 'shifts' && <CallButton key={entryId} organisationId={entry.organisationId} shiftId={entryId} />}
+            </Suspense>
             {register.code === 'exhibits' && entry.until === null && <Scan entryId={entryId} />}
             {may(register.isPlace ? 'change:agency' : 'keep:register', entry.organisationId) && (
               <div className="buttons">

@@ -1,6 +1,6 @@
 /** One gathering on one page, from notice to archive: what it is, where it stands, and the one thing to do next. */
 import { lazy, Suspense, useState } from 'react'
-import { Link } from 'wouter'
+import { Link, useLocation } from 'wouter'
 import { attendanceStates, capacities, gatheringModes, leaveReasons, segmentKinds } from '#contract/meetings'
 import { isAhead, isSettled } from '#rules'
 import { Answers } from '../../shared/Answers.tsx'
@@ -9,6 +9,7 @@ import { collectsAt } from '../../shared/dues/collectsAt.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useElder } from '../../shared/looks.ts'
 import { Names } from '../../shared/rollParts.tsx'
+import { ByVideo } from '../../shared/room/late.ts'
 import { useSession } from '../../shared/session.tsx'
 import { usePutOff } from '../../shared/putOff.ts'
 import { useVerdict, verdictsToShow } from '../../shared/verdicts.ts'
@@ -41,6 +42,7 @@ export function Meeting(path: GatheringPath) {
 function Whole({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const { me, post } = useSession()
+  const [, go] = useLocation()
   const { organisationId, id: gatheringId } = gathering
   const my = gathering.roster.find(({ memberId }) => memberId === me.member?.memberId)
   return (
@@ -58,6 +60,7 @@ function Whole({ gathering }: { gathering: Gathering }) {
           {t('shared.altered')}
         </section>
       )}
+      <Suspense>{gathering.mode !== 'ONSITE' && <ByVideo gathering={gathering} join={() => go(`${pathOf(gathering)}/video`)} />}</Suspense>
       <Verdicts gathering={gathering} />
       {my !== undefined && gathering.state !== 'CANCELLED' && (
         <p className="card apart my-line">

@@ -1,5 +1,5 @@
 /** Roll-call: one screen of names with big targets; a tap goes 到 → 线上 → 请假 → 缺席 → 未点. The heading carries the arithmetic, saving is continuous. */
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { putAttendance } from '#contract/attendance'
 import { attendanceStates, capacities, leaveReasons, segmentKinds } from '#contract/meetings'
@@ -8,6 +8,7 @@ import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { readTold } from '../../shared/offline/offline.ts'
 import { isOnTheWay, nextMark, restOf } from '../../shared/rollCall.ts'
 import { useRollParts } from '../../shared/rollParts.tsx'
+import { Proposed } from '../../shared/room/late.ts'
 import { useVerdict } from '../../shared/verdicts.ts'
 import { Page } from '../parts/Page.tsx'
 import { Wrong } from '../parts/Wrong.tsx'
@@ -123,6 +124,15 @@ function Names({ gathering }: { gathering: Gathering }) {
         </section>
       )}
       {!open && <p className="note">{t('mobile.roll.closed')}</p>}
+      <Suspense>
+        {open && gathering.mode !== 'ONSITE' && (
+          <Proposed
+            gathering={gathering}
+            rows={rows}
+            markOnline={(those) => roll.mark(those.map(({ memberId }) => ({ memberId, state: 'PRESENT_ONLINE', leaveReason: null })))}
+          />
+        )}
+      </Suspense>
       {finder}
       <ul className="names">
         {shown.map((row) => (

@@ -4,7 +4,7 @@ import { fromBase45, present, qrLevel } from '#pass'
 import { CodePicture } from '../../shared/CodePicture.tsx'
 import { useT } from '../../shared/i18n.ts'
 import { platformNow } from './copy.ts'
-import { useAwake } from './useAwake.ts'
+import { useAwake } from '../../shared/useAwake.ts'
 
 const freshSeconds = 10
 const tickMilliseconds = 1000

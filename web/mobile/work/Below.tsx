@@ -1,7 +1,9 @@
 /** Who looks after many organisations: which of them could use a hand, and the ways to everything else about them. */
+import { Suspense } from 'react'
 import { listToHelp } from '#contract/duties'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { usePages } from '../../shared/query.ts'
+import { CallButton } from '../../shared/room/late.ts'
 import { lackInWords } from '../../shared/ruleName.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'
@@ -50,6 +52,7 @@ export function Behind({ organisationId, most }: { organisationId: string; most?
               <PhoneNumber organisationId={secretary.organisationId} memberId={secretary.memberId} title={lackInWords(first, today(), t)} />
             </div>
           )}
+          <Suspense>{most === undefined && !others && <CallButton organisationId={id} />}</Suspense>
           <a className="button outline small" href={`/console/o/${others && secretary ? secretary.organisationId : id}/duties`}>
             {t('mobile.duty.look')}
           </a>

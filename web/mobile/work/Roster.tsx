@@ -1,7 +1,9 @@
 /** 值班表: who is on duty when, at my office and below it, each with the telephone to ring. */
+import { Suspense } from 'react'
 import { listEntries } from '#contract/registers'
 import { useT } from '../../shared/i18n.ts'
 import { usePages } from '../../shared/query.ts'
+import { CallButton } from '../../shared/room/late.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Empty } from '../../shared/states.tsx'
 import { Asked } from '../parts/Asked.tsx'
@@ -37,6 +39,9 @@ export function Roster() {
                       </span>
                       <b className="ok">{t('mobile.desk.ring')}</b>
                     </a>
+                    <Suspense>
+                      <CallButton organisationId={whose} shiftId={id} />
+                    </Suspense>
                   </li>
                 )
               })}

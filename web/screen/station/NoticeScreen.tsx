@@ -12,7 +12,7 @@ import { useOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 import '../../shared/stations/words.ts'
 import { Clock, useSeconds } from '../overview/Clock.tsx'
-import { useAwake } from '../useAwake.ts'
+import { useAwake } from '../../shared/useAwake.ts'
 import './notice.css'
 
 /** Milliseconds until it asks again: while anybody is in the queue, while nobody is, and for everything else. */

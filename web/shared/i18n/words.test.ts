@@ -16,6 +16,7 @@ const files = [
   'screen',
   'verify',
   'reports',
+  'rooms',
   'stations',
   'statistics',
   'certificates',

@@ -1,0 +1,96 @@
+/** What is done in a room: writing, recording by consent, removing somebody, ending it. */
+import { attempt, cannot, type Context, forgetFiles, insert, type Services, sql } from '#platform'
+import { alignAfter, type Engine } from './engine.ts'
+import { announce, happened, itself, keptMonths, keyOf, of, type Room } from './room.ts'
+import { getSeat, type Seat } from './seats.ts'
+
+/** Lines of one seat in a minute. */
+const mostLines = 30
+
+export async function write(ctx: Context, { secrets }: Services, room: Room, seat: Seat, id: string, text: string): Promise<void> {
+  await attempt(ctx, 'chat', secrets.passing('seat', seat.id), mostLines, 60)
+  const message = { ...keyOf(room), id, at: ctx.now, seatId: seat.id, text: { zh: text, en: text } }
+  await ctx.query(sql`${insert('rooms.message', message)} on conflict do nothing`)
+}
+
+const forgetConsents = (ctx: Context, room: Room) =>
+  ctx.query(sql`update rooms.seat set consents = null where ${of(room)} and consents is not null`)
+
+const setConsent = (ctx: Context, room: Room, seat: Seat, consents: boolean) =>
+  ctx.query(sql`
+    update rooms.seat set consents = ${consents}, consented_at = coalesce(consented_at, ${consents ? ctx.now : null}) where ${of(room)} and id = ${seat.id}`)
+
+/** Each recording asks everybody anew; the host who begins it has consented by that. */
+export async function setRecording(ctx: Context, engine: Engine, room: Room, host: Seat, on: boolean): Promise<void> {
+  if (on === (room.recordingSince !== null)) return
+  await ctx.query(
+    sql`update rooms.room set recording_since = ${on ? ctx.now : null}, recording_seat_id = ${on ? host.id : null} where ${itself(room)}`,
+  )
+  await forgetConsents(ctx, room)
+  if (on) await setConsent(ctx, room, host, true)
+  await announce(
+    ctx,
+    room,
+    on
+      ? {
+          zh: `${host.name}开始录像。只录同意的人，最多保存${keptMonths()}个月。`,
+          en: `${host.name} has begun to record. Only those who consent are recorded; it is kept for ${keptMonths()} months at most.`,
+        }
+      : { zh: `${host.name}停止了录像。`, en: `${host.name} has stopped the recording.` },
+  )
+  await happened(ctx, on ? 'rooms.recording.begun' : 'rooms.recording.stopped', room)
+  await alignAfter(ctx, engine, room)
+}
+
+export const notForThisPart = (zh: string, en: string) => cannot('NOT_FOR_THIS_PART', zh, en)
+
+export async function consent(ctx: Context, engine: Engine, room: Room, seat: Seat, consents: boolean): Promise<void> {
+  if (seat.part === 'WATCHER') throw notForThisPart('旁看的人不会被录，不用表态。', 'Who only watches is never recorded, and is not asked.')
+  if (room.recordingSince === null)
+    throw cannot('NOT_RECORDING', '现在没有在录像。再录的时候会重新问您。', 'Nothing is being recorded. You will be asked when it is.')
+  if (seat.consents === consents) return
+  await setConsent(ctx, room, seat, consents)
+  await announce(
+    ctx,
+    room,
+    consents
+      ? { zh: `${seat.name}同意录像。`, en: `${seat.name} consents to the recording.` }
+      : {
+          zh: `${seat.name}不同意录像：不录这一方的声音和画面，照常参加。`,
+          en: `${seat.name} does not consent: their sound and picture are not recorded, and they take part as before.`,
+        },
+  )
+  await happened(ctx, consents ? 'rooms.consent.given' : 'rooms.consent.refused', room)
+  await alignAfter(ctx, engine, room)
+}
+
+/** With both seats of that person. A guest's link ends with it, or they would come back under another name. */
+export async function setRemoved(ctx: Context, engine: Engine, room: Room, host: Seat, otherId: string, removed: boolean): Promise<void> {
+  const other = await getSeat(ctx, room, otherId)
+  if (other.removed === removed) return
+  const theirs = sql`${of(room)} and (id = ${other.id} or account_id = ${other.accountId})`
+  if (removed && (await ctx.find(sql`select from rooms.seat where ${theirs} and part = 'HOST'`)))
+    throw notForThisPart('主持人不能被请离开。', 'A host cannot be removed.')
+  await ctx.query(sql`update rooms.seat set removed = ${removed}, consents = null where ${theirs}`)
+  if (removed) {
+    await ctx.query(sql`
+      update rooms.invitation set until = least(until, ${ctx.now}) where ${of(room)} and id in (select invitation_id from rooms.seat where ${theirs})`)
+    await announce(ctx, room, { zh: `${host.name}请${other.name}离开了。`, en: `${host.name} has removed ${other.name}.` })
+  }
+  await happened(ctx, removed ? 'rooms.seat.removed' : 'rooms.seat.restored', room)
+  await alignAfter(ctx, engine, room)
+}
+
+/** Everybody leaves; recording, ringing and invitations end, and the documents that were shown are deleted. */
+export async function close(ctx: Context, engine: Engine, room: Room): Promise<void> {
+  if (room.endedAt !== null) return
+  await ctx.query(sql`
+    update rooms.room set ended_at = ${ctx.now}, recording_since = null, recording_seat_id = null, shown_id = null where ${itself(room)}`)
+  await forgetConsents(ctx, room)
+  await ctx.query(sql`update rooms.ring set state = 'MISSED' where ${of(room)} and state = 'RINGING'`)
+  await ctx.query(sql`delete from rooms.invitation where ${of(room)}`)
+  await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and part = 'GUEST'`)
+  const shown = await ctx.query(sql<{ id: string }>`delete from rooms.picture where ${of(room)} and use = 'DOCUMENT' returning id`)
+  await forgetFiles(ctx, sql`id = any(${shown.map(({ id }) => id)}::uuid[])`)
+  await alignAfter(ctx, engine, room)
+}

@@ -1,0 +1,114 @@
+import type { Operation, ReturnsOf } from '#contract/operation'
+import * as contract from '#contract/rooms'
+import { type Call, type Context, DomainError, done, handle, type Handled, handleInSteps, handleStream, type Services } from '#platform'
+import { close, consent, setRecording, setRemoved, write } from './acts.ts'
+import { call } from './calls.ts'
+import { align, tellRoom } from './engine.ts'
+import { enterAsGuest, invite, invited, revoke } from './invitations.ts'
+import { getRecord, openKept } from './kept.ts'
+import { putAway, putPicture } from './pictures.ts'
+import { bells, decline } from './rings.ts'
+import { findRoom, happened, mustBeOpen, type Room } from './room.ts'
+import { atSeat, enter, mustHost, removed, type Seat } from './seats.ts'
+import { view } from './view.ts'
+
+type Work<T> = (ctx: Context, room: Room, seat: Seat) => Promise<T>
+type Act<O> = (ctx: Context, room: Room, seat: Seat, call: Call<O>) => Promise<ReturnsOf<O>>
+
+export function routes(services: Services): Handled[] {
+  const { secrets } = services
+  const listen = bells(services)
+
+  /** At a seat that is still theirs, in a room that is open. Of a change, the room is told. */
+  const seated = <T>(outer: Context, seatId: string, changes: boolean, work: Work<T>): Promise<T> => {
+    const inOpenRoom: Work<T> = (ctx, room, seat) => {
+      mustBeOpen(room)
+      if (seat.removed) throw removed()
+      if (changes) tellRoom(ctx, services, room)
+      return work(ctx, room, seat)
+    }
+    return atSeat(outer, secrets, seatId, inOpenRoom, changes)
+  }
+  const act = <O extends Operation>(operation: O, work: Act<O>) =>
+    handle(operation, (outer, asked) =>
+      seated(outer, (asked.params as Record<string, string>)['seatId'] ?? '', operation.method !== 'GET', (ctx, room, seat) =>
+        work(ctx, room, seat, asked),
+      ),
+    )
+  const ofHost = <O extends Operation>(operation: O, work: Act<O>) =>
+    act(operation, (ctx, room, seat, asked) => {
+      mustHost(seat)
+      return work(ctx, room, seat, asked)
+    })
+
+  return [
+    handle(contract.putCall, (ctx, { params, body }) => call(ctx, services, params.callId, body)),
+    handleStream(contract.followRings, ({ caller }, channel) => listen(caller.account?.id ?? '', channel)),
+    handle(contract.declineRing, async (ctx, { params }) => {
+      const room = await findRoom(ctx, params.roomId)
+      if (room !== undefined && (await decline(ctx, room))) tellRoom(ctx, services, room)
+      return { done: true as const }
+    }),
+    handle(contract.enterRoom, (ctx, { params, body }) => enter(ctx, secrets, params.roomId, body.watches)),
+    handle(contract.getInvitation, (ctx, { params }) =>
+      invited(ctx, services, params.invitationId, (_ctx, { title }, byName) => Promise.resolve({ title, byName })),
+    ),
+    handle(contract.enterAsGuest, (ctx, { params, body }) => enterAsGuest(ctx, services, params.invitationId, params.guestId, body.name)),
+    handle(contract.getRoom, (outer, { params }) =>
+      atSeat(outer, secrets, params.seatId, (ctx, room, seat) => view(ctx, services, room, seat), false),
+    ),
+    handleInSteps(contract.getGrant, async ({ params }, within) => {
+      const grant = await within((ctx) =>
+        seated(ctx, params.seatId, false, (_ctx, room, { id, name, part }) =>
+          Promise.resolve({ room: room.id, person: id, name, mayPublish: part !== 'WATCHER' }),
+        ),
+      )
+      // Made before: somebody who is removed meanwhile is thrown out with it.
+      const given = services.video.grant(grant)
+      await align(services, grant.room)
+      return { grant: given }
+    }),
+    act(contract.putConsent, (ctx, room, seat, { body }) => done(consent(ctx, services, room, seat, body.consents))),
+    act(contract.putMessage, (ctx, room, seat, { params, body }) => done(write(ctx, services, room, seat, params.messageId, body.text))),
+    handleInSteps(
+      contract.putPicture,
+      ({ params, query, body }, within) =>
+        done(
+          putPicture(
+            services,
+            (work) => within((ctx) => seated(ctx, params.seatId, true, work)),
+            params.pictureId,
+            query.of,
+            body as unknown as Buffer,
+          ),
+        ),
+      { atOnce: 2, mostWaiting: 32 },
+    ),
+    act(contract.getShown, async (ctx, room, _seat, { params, answer }) => {
+      if (room.shownId !== params.pictureId) throw new DomainError('NOT_FOUND')
+      answer.kept(await services.files.openHeld(ctx, params.pictureId))
+    }),
+    act(contract.putShownAway, (ctx, room, seat, { params }) => done(putAway(ctx, room, seat, params.pictureId))),
+    ofHost(contract.putRecording, (ctx, room, seat, { body }) => done(setRecording(ctx, services, room, seat, body.on))),
+    ofHost(contract.putInvitation, (ctx, room, seat, { params, body }) =>
+      invite(ctx, services, room, seat, params.invitationId, body.hours),
+    ),
+    ofHost(contract.revokeInvitation, (ctx, room, _seat, { params }) => done(revoke(ctx, services, room, params.invitationId))),
+    ofHost(contract.putRemoval, (ctx, room, seat, { params, body }) =>
+      done(setRemoved(ctx, services, room, seat, params.otherId, body.removed)),
+    ),
+    handle(contract.endRoom, (outer, { params }) => {
+      const end: Work<void> = async (ctx, room, seat) => {
+        mustHost(seat)
+        if (seat.removed) throw removed()
+        if (room.endedAt === null) await happened(ctx, 'rooms.room.ended', room)
+        await close(ctx, services, room)
+      }
+      return done(atSeat(outer, secrets, params.seatId, end, true))
+    }),
+    handle(contract.getRoomRecord, (ctx, { params }) => getRecord(ctx, params.roomId)),
+    handle(contract.getRoomFile, async (ctx, { params, answer }) =>
+      answer.kept(await openKept(ctx, services, params.roomId, params.fileId)),
+    ),
+  ]
+}
