@@ -52,6 +52,7 @@ import * as ratings from './ratings.ts'
 import * as record from './record.ts'
 import * as registers from './registers.ts'
 import * as reports from './reports.ts'
+import * as results from './results.ts'
 import * as reviews from './reviews.ts'
 import * as rooms from './rooms.ts'
 import * as savings from './savings.ts'
@@ -127,6 +128,7 @@ export const contracts: object[] = [
   schemes,
   sessions,
   appraisals,
+  results,
   sync,
   packages,
   overview,

@@ -27,6 +27,8 @@ import { branchVisit, visit } from './learning/visit.ts'
 import { election } from './membership/election.ts'
 import { duesRelief } from './membership/duesRelief.ts'
 import { admission } from './membership/admission.ts'
+import { assessmentAppeal } from './membership/assessmentAppeal.ts'
+import { assessmentMending } from './membership/assessmentMending.ts'
 import { promise } from './membership/promise.ts'
 import { disposition } from './membership/disposition.ts'
 import { standing } from './membership/standing.ts'
@@ -111,6 +113,8 @@ export const written: readonly Procedure[] = [
   transferWhole,
   appointment,
   inspection,
+  assessmentAppeal,
+  assessmentMending,
 ]
 
 /** Every kind of case. One stands for all service items, and one for all things in life: a single one of them is found by `findProcedure`. */

@@ -157,3 +157,4 @@ export {
   reckon,
   standsOut,
 } from './scoring.ts'
+export { differences, explain, type Finding, isMet, proposedWords, type ToldLine, valueFor } from './feedback.ts'

@@ -78,7 +78,7 @@ const within = (value: number, most: number): number => Math.min(Math.max(value,
 export const leastScores = (when: When): number => count('ASSESS-PANEL', 'min', when)
 
 /** The mean of a panel's marks for one indicator: from five marks on without the highest and the lowest, half up. @param marks one at least */
-export function panelMean(marks: readonly number[], when: When): { mean: number; sentence: Sentence } {
+export function panelMean(marks: readonly number[], when: When): { mean: number; isTrimmed: boolean; sentence: Sentence } {
   const ordered = marks.toSorted((a, b) => a - b)
   const [low, high] = [count('ASSESS-DROP', 'dropLow', when), count('ASSESS-DROP', 'dropHigh', when)]
   const isTrimmed = marks.length >= count('ASSESS-DROP', 'minPanel', when) && marks.length > low + high
@@ -87,6 +87,7 @@ export function panelMean(marks: readonly number[], when: When): { mean: number;
   const signs = `(${kept.map(inPoints).join('＋')})÷${kept.length}＝${inPoints(mean)}`
   return {
     mean,
+    isTrimmed,
     sentence: isTrimmed
       ? {
           zh: `${marks.length}位专家，去掉最高分和最低分，${signs}`,
@@ -174,13 +175,16 @@ export function reckon(scale: Scale, measured: Measured, scores: readonly Marks[
   const total = within(base - deductions + bonus, fullMarks)
   const worst = Math.max(...[bandOf(total, scale), ...vetoes.map(({ atMost }) => atMost ?? 'POOR')].map((band) => bandNames.indexOf(band)))
   const isWhole = all.every(({ kind, code }) => kind !== 'RUBRIC' || marksOf(code).length >= leastScores(when))
-  return { ...parts, base, total, band: bandNames[worst] ?? 'POOR', isWhole, sentence: inWords(parts, base, total) }
+  const sentence = inWords(parts, base, total, { deductions: pointsOf('DEDUCTION'), bonus: pointsOf('BONUS') })
+  return { ...parts, base, total, band: bandNames[worst] ?? 'POOR', isWhole, sentence }
 }
 
+/** @param uncapped what the lines add up to */
 function inWords(
   { counted, deductions, bonus, vetoes }: Pick<Reckoning, 'counted' | 'deductions' | 'bonus' | 'vetoes'>,
   base: number,
   total: number,
+  uncapped: Scale['caps'],
 ) {
   const [weight, points] = [inPoints(counted.weight), inPoints(counted.points)]
   const brought = `${points}÷${weight}×100＝${inPoints(base)}`
@@ -192,8 +196,13 @@ function inWords(
           `The indicators that count weigh ${weight} and give ${points}: ${brought}`,
         ],
   ]
-  if (deductions > 0) said.push([`扣${inPoints(deductions)}分`, `less ${inPoints(deductions)}`])
-  if (bonus > 0) said.push([`加${inPoints(bonus)}分`, `plus ${inPoints(bonus)}`])
+  for (const [zh, en, asked, given] of [
+    ['扣', 'less', inPoints(uncapped.deductions), inPoints(deductions)],
+    ['加', 'plus', inPoints(uncapped.bonus), inPoints(bonus)],
+  ]) {
+    if (asked !== given) said.push([`${zh}分合计${asked}分，最多${zh}${given}分`, `${en} ${asked}, of which at most ${given} count`])
+    else if (given !== '0') said.push([`${zh}${given}分`, `${en} ${given}`])
+  }
   if (total !== base - deductions + bonus) said.push(['总分在0到100分之间', 'a total lies between 0 and 100'])
   if (deductions + bonus > 0) said.push([`总分${inPoints(total)}分`, `${inPoints(total)} in all`])
   if (vetoes.length > 0) said.push(['有一票否决事项，等次受限', 'a veto limits the band'])

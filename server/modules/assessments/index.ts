@@ -1,13 +1,18 @@
 /** Assessments 年终考核: a scheme, panels, sessions by video, results. */
+import { consequences } from '#cases'
 import { followingMoves } from '#organisations'
 import { provideCalendarEntries } from '#papers'
 import type { Module } from '#platform'
+import { ofAppeals } from './appeal.ts'
 import { appraisalRoutes } from './appraisal.routes.ts'
 import { appraisalTasks } from './appraisal.tasks.ts'
+import { ofMending } from './mending.ts'
 import { remindJob } from './panels/announce.ts'
 import { calendarEntries } from './panels/mine.ts'
 import { panelRoutes } from './panels/routes.ts'
 import { panelTasks } from './panels/tasks.ts'
+import { resultRoutes } from './results.routes.ts'
+import { resultTasks } from './results.tasks.ts'
 import { routes } from './routes.ts'
 import { schemeRoutes } from './scheme.routes.ts'
 import { sessionRoutes } from './sessions.routes.ts'
@@ -17,9 +22,20 @@ import { tables, withPath } from './tables.ts'
 export const assessments: Module = {
   name: 'assessments',
   tables,
-  handlers: (services) => [...routes(), ...schemeRoutes(), ...panelRoutes(services), ...sessionRoutes(), ...appraisalRoutes(services)],
-  tasks: async (ctx) => (await Promise.all([panelTasks(ctx), sessionTasks(ctx), appraisalTasks(ctx)])).flat(),
-  provides: () => provideCalendarEntries(calendarEntries),
+  handlers: (services) => [
+    ...routes(),
+    ...schemeRoutes(),
+    ...panelRoutes(services),
+    ...sessionRoutes(),
+    ...resultRoutes(services),
+    ...appraisalRoutes(services),
+  ],
+  tasks: async (ctx) => (await Promise.all([panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
+  provides() {
+    provideCalendarEntries(calendarEntries)
+    consequences.set('assessment-appeal', ofAppeals)
+    consequences.set('assessment-mending', ofMending)
+  },
   jobs: () => [remindJob],
   projections: [followingMoves('assessments', withPath)],
 }

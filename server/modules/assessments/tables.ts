@@ -1,5 +1,6 @@
 import { appraisalStates } from '#contract/appraisals'
 import { assessmentStates, bands, sessionStates } from '#contract/assessments'
+import { appealStates, mendingStates } from '#contract/results'
 import { sessionSteps } from '#contract/sessions'
 import { conflictGrounds, expertStates } from '#contract/panels'
 import type { Placement } from '#platform'
@@ -22,6 +23,11 @@ export const tables: Placement[] = [
   { table: 'assessments.appraisal', ...byCounty, values: { state: appraisalStates }, open: 'no persons' },
   { table: 'assessments.secretary', ...byCounty, values: { band: bands } },
   { table: 'assessments.voter', ...byCounty },
+  { table: 'assessments.finding', ...byCounty },
+  { table: 'assessments.result', ...byCounty },
+  { table: 'assessments.acceptance', ...byCounty },
+  { table: 'assessments.appeal', ...byCounty, values: { state: appealStates } },
+  { table: 'assessments.mending', ...byCounty, values: { state: mendingStates } },
 ]
 
 /** Those with a path, which follows an organisation that moves. */
@@ -38,4 +44,9 @@ export const withPath = [
   'assessments.expert',
   'assessments.conflict',
   'assessments.vacancy',
+  'assessments.finding',
+  'assessments.result',
+  'assessments.acceptance',
+  'assessments.appeal',
+  'assessments.mending',
 ]

@@ -7,7 +7,6 @@
  */
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import { rename } from 'node:fs/promises'
-import { inflateRawSync } from 'node:zlib'
 import { setTimeout as pause } from 'node:timers/promises'
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -26,6 +25,7 @@ import { breakLines } from './lines.ts'
 import { earlierToday } from '../../test/gathering.ts'
 import { foundGroup } from '../../test/group.ts'
 import { readPdf } from '../../test/pdf.ts'
+import { readZip } from '../../test/zip.ts'
 
 let home: OpenTestHouse
 let branch: Node
@@ -521,24 +521,6 @@ function readCalendar(text: string): Record<string, string>[] {
       Object.assign(events.at(-1) ?? {}, { [line.slice(0, at).split(';')[0] ?? '']: line.slice(at + 1) })
   }
   return events
-}
-
-/** Files of a zip by its central directory (APPNOTE 4.3.12). */
-function readZip(file: Buffer): Map<string, Buffer> {
-  const end = file.lastIndexOf(Buffer.from('PK\x05\x06', 'latin1'))
-  const files = new Map<string, Buffer>()
-  let at = file.readUInt32LE(end + 16)
-  for (let n = file.readUInt16LE(end + 10); n > 0; n -= 1) {
-    const [method, size, nameLength] = [file.readUInt16LE(at + 10), file.readUInt32LE(at + 20), file.readUInt16LE(at + 28)]
-    const local = file.readUInt32LE(at + 42)
-    expect(file.readUInt16LE(at + 8) & 0x0800, 'names are UTF-8').toBeTruthy()
-    const name = file.subarray(at + 46, at + 46 + nameLength).toString('utf8')
-    const start = local + 30 + file.readUInt16LE(local + 26) + file.readUInt16LE(local + 28)
-    const raw = file.subarray(start, start + size)
-    files.set(name, method === 8 ? inflateRawSync(raw) : raw)
-    at += 46 + nameLength + file.readUInt16LE(at + 30) + file.readUInt16LE(at + 32)
-  }
-  return files
 }
 
 test('two of one name are told apart on the roll and on paper; fellow members read no year of birth', async () => {

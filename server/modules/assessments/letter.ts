@@ -1,0 +1,55 @@
+/** 反馈意见书: one version of a result on A4. The same version is the same file. */
+import { bands, indicatorKinds } from '#contract/assessments'
+import { centred, dayInWords, fileName, fonts, note, Sheet, small } from '#papers'
+import { dayOf, inPoints, type ToldLine } from '#rules'
+import type { Sitting } from './life.ts'
+import { lineInWords } from './mending.ts'
+import { appealEnds, type Told } from './result.ts'
+
+export const letterName = ({ session, assessment }: Sitting, { feedback: { number } }: Told): string =>
+  fileName([session.unitName, assessment.title, number === 1 ? '反馈意见书' : `反馈意见书（第${number}版）`], 'pdf')
+
+function rowOf(line: ToldLine) {
+  const { code, name, kind, weight, points, byAppeal } = line
+  const most =
+    kind === 'RECORDS' || kind === 'RUBRIC' ? inPoints(weight) : indicatorKinds.words[kind].zh.replace('一票', '').replace('项', '')
+  const given = points === null || kind === 'VETO' ? '—' : inPoints(points)
+  return [{ text: `${code} ${name}` }, centred(most), centred(given), { text: `${byAppeal ? '经申诉更正：' : ''}${lineInWords(line).zh}` }]
+}
+
+export async function writeLetter({ session, assessment }: Sitting, { feedback, toldAt }: Told): Promise<Buffer> {
+  const at = new Date(toldAt)
+  const { number, lines, total, band, sentence, strengths, help, causes, changes } = feedback
+  const { title, organisationName, scheme } = assessment
+  const sheet = new Sheet(await fonts(), { title: `${title}反馈意见书`, foot: `${session.unitName}　第${number}版`, at })
+  const numerals = ['一', '二', '三', '四', '五']
+  const part = (heading: string, paragraphs: readonly string[]) => {
+    const said = paragraphs.filter((each) => each.trim() !== '')
+    if (said.length > 0) sheet.heading(`${numerals.shift()}、${heading}`, small)
+    for (const each of said) sheet.paragraph(each, small)
+  }
+  const edges = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((each) => `${inPoints(scheme.bands[each])}分起为${bands.words[each].zh}`)
+  sheet.title(title, '反馈意见书')
+  sheet.paragraph(`${session.unitName}：`, small, 0)
+  sheet.paragraph(`你单位的考核等次为“${bands.words[band].zh}”，总分${inPoints(total)}分（${edges.join('，')}）。`, small)
+  part(
+    `本版（第${number}版）更正了什么`,
+    [...causes, ...changes].map(({ zh }) => zh),
+  )
+  part('做得好的', strengths.split('\n'))
+  part('改进建议', help.split('\n'))
+  part(
+    '整改事项',
+    lines
+      .filter(({ toMend }) => toMend)
+      .map(({ name, fromRecords }) => `${name}（${fromRecords ? '以后的记录会显示，不用报告' : '改好后在平台上写一两句话'}）。`),
+  )
+  part('逐项得分', [sentence.zh])
+  sheet.gap(6)
+  sheet.table([136, 48, 52, 212], lines.map(rowOf), { head: ['指标', '分值', '得分', '怎么算的'].map((text) => centred(text, true)) })
+  sheet.gap(10)
+  const until = dayInWords(appealEnds(session, dayOf(at)))
+  sheet.paragraph(`对哪一项有异议，可在${until}前在平台上提出申诉，由没有参加评分、认定和反馈的人复核。考核不排名次。`, note, 0)
+  sheet.closing(organisationName, dayInWords(dayOf(at)))
+  return sheet.finish()
+}

@@ -1,0 +1,72 @@
+/** Results of an assessment, driven through HTTP. */
+import { createHash, randomUUID, verify } from 'node:crypto'
+import { getCase, openCase, takeStep } from '#contract/cases'
+import * as contract from '#contract/results'
+import type { Person } from './person.ts'
+import { readZip } from './zip.ts'
+
+/** At the office. */
+interface OfAssessment {
+  organisationId: string
+  assessmentId: string
+}
+
+/** At the office or at the unit, whoever acts. */
+interface OfSession {
+  organisationId: string
+  sessionId: string
+}
+
+/** @param value in hundredths; 1 for a veto */
+export const makeFinding = (office: Person, at: OfSession, code: string, value: number, reason: string) =>
+  office.call(contract.putFinding, { params: { ...at, findingId: randomUUID() }, body: { code, value, reason } })
+
+/** Tells all who are ready, or whose result has changed, in the words that are proposed. @returns how many */
+export async function tellAll(office: Person, params: OfAssessment): Promise<number> {
+  const { items } = await office.call(contract.listResults, { params })
+  const units = items.flatMap(({ sessionId, seen, state }) => (state === 'READY' || state === 'CHANGED' ? [{ sessionId, seen }] : []))
+  if (units.length > 0) await office.call(contract.tellResults, { params, body: { units } })
+  return units.length
+}
+
+/** What a unit sends to appeal against a line. */
+export const appealAgainst = ({ organisationId, sessionId }: OfSession, number: number, code: string, grounds: string) => ({
+  params: { organisationId, caseId: randomUUID() },
+  body: { procedure: 'assessment-appeal', version: 1, answers: { about: { sessionId, number, code }, grounds } },
+})
+
+const lastNumber = async (unit: Person, params: OfSession) => (await unit.call(contract.getOwnResult, { params })).versions.length
+
+/** Against the last version. @returns its case */
+export const appeal = async (unit: Person, at: OfSession, code: string, grounds: string) =>
+  unit.call(openCase, appealAgainst(at, await lastNumber(unit, at), code, grounds))
+
+/**
+ * A step in an appeal (`uphold` with `corrected` and `reason`; `lift` or `reject` with `reason`) or in what is put right (`finish` with `done`; `verify`).
+ * @param organisationId where whoever takes it holds their post
+ */
+export async function decide(by: Person, organisationId: string, caseId: string, step: string, answers: Record<string, unknown> = {}) {
+  const { entries } = await by.call(getCase, { params: { organisationId, caseId } })
+  return by.call(takeStep, { params: { organisationId, caseId, entryId: randomUUID() }, body: { step, answers, seen: entries.length } })
+}
+
+/** Whoever heads the unit has no objection: its result is final without waiting. */
+export const acceptResult = async (head: Person, params: OfSession) =>
+  head.call(contract.acceptResult, { params, body: { number: await lastNumber(head, params) } })
+
+/** Closes it. @returns the files of its archive */
+export async function closeAndArchive(office: Person, params: OfAssessment): Promise<Map<string, Buffer>> {
+  await office.call(contract.closeAssessment, { params, body: {} })
+  return readZip((await office.call(contract.getAssessmentArchive, { params })) as Buffer)
+}
+
+/** The steps of 说明.txt. @param signers the platform's public keys @returns the files that are not as they were signed */
+export function faultsOfArchive(files: ReadonlyMap<string, Buffer>, signers: readonly string[]): string[] {
+  const proof = ['signer.pem', 'SHA256SUMS.sig', 'SHA256SUMS.txt']
+  const [signer = Buffer.alloc(0), signature = signer, sums = signer] = proof.map((name) => files.get(name))
+  if (!signers.includes(signer.toString())) return ['signer.pem']
+  if (!verify(null, sums, signer, signature)) return ['SHA256SUMS.txt']
+  const listed = new Map([...sums.toString().matchAll(/^(\w{64}) {2}(.+)$/gm)].map(([, hash, path = '']) => [path, hash]))
+  const found = new Map([...files].map(([path, content]) => [path, createHash('sha256').update(content).digest('hex')]))
+  return [...new Set([...listed.keys(), ...found.keys()])].filter((path) => !proof.includes(path) && listed.get(path) !== found.get(path))
+}
