@@ -119,7 +119,7 @@ export { type Clash, clashesOf, sittingOf, type Surroundings } from './arrangeCl
 export { type KnownGathering, peopleOf } from './arrangeNeeds.ts'
 export { agendaFor, lectureBy, lecturerIn } from './arrangeWords.ts'
 export { type CalendarDay, calendarEdition, calendarOf, springFestival } from './calendar.ts'
-export { calendarChanges, changeOn, changesBetween } from './workdays.ts'
+export { addWorkingDays, calendarChanges, changeOn, changesBetween } from './workdays.ts'
 export { marketInWords } from './calendarMarket.ts'
 export { daysOfSeries, habitsOf, proposeYear, seriesDayInWords } from './year.ts'
 export { departureAdvice, groupDeparture, homeSeason, lookingFor, passValidUntil, stillToTry, waysToLook } from './floating.ts'

@@ -92,6 +92,7 @@ const Pass = lazy(async () => ({ default: (await carry()).Pass }))
 const Rate = lazy(async () => ({ default: (await import('./ratings/Rate.tsx')).RateByLink }))
 const Reviews = lazy(async () => ({ default: (await import('./reviews/Reviews.tsx')).Reviews }))
 const Appraisal = lazy(async () => ({ default: (await import('./appraisal/Appraisal.tsx')).Appraisal }))
+const Assessed = lazy(async () => ({ default: (await import('./assessed/Assessed.tsx')).Assessed }))
 const Dues = lazy(async () => ({ default: (await import('./dues/Dues.tsx')).Dues }))
 const Admissions = lazy(async () => ({ default: (await import('./admission/Admissions.tsx')).Admissions }))
 const Proposals = lazy(async () => ({ default: (await import('./transfers/Proposals.tsx')).Proposals }))
@@ -229,6 +230,7 @@ function Inside() {
           <Route path="/carry" component={CarryOut} />
           <Route path="/carry/others" component={CarryOthers} />
           <Route path="/floating/*?" component={Floating} />
+          <Route path="/assessed/:sessionId?" component={Assessed} />
           <Route path="/dues/*?" component={Dues} />
           <Route path="/transfers" component={Proposals} />
           <Route path="/pass" component={Pass} />

@@ -34,6 +34,7 @@ const places = (who: Who): readonly Place[] => [
   { at: 'branch', href: '/organisation/cases/standing', name: 'mobile.members.changes', shown: keepsMembers },
   { at: 'branch', href: '/organisation/cases/election', name: 'mobile.members.elections', shown: keepsMembers },
   { at: 'branch', href: '/groups', name: 'shared.groups.title', shown: ({ post }) => post?.role === 'BRANCH_SECRETARY' },
+  { at: 'branch', href: '/assessed', name: 'mobile.assessed', shown: ({ post }) => may(post, 'answer:assessment', post?.organisationId) },
   { at: 'branch', href: '/reviews/branch', name: 'mobile.reviews.title', shown: ({ post }) => may(post, 'write:review') },
   { at: 'branch', href: '/organisation/cases', name: 'mobile.services.ofOrganisation', shown: ({ post }) => may(post, 'take:case') },
   { at: 'branch', href: '/roster', name: 'mobile.desk.roster', shown: ({ post }) => may(post, 'handle:case') },

@@ -13,8 +13,10 @@ import { panelRoutes } from './panels/routes.ts'
 import { panelTasks } from './panels/tasks.ts'
 import { resultRoutes } from './results.routes.ts'
 import { resultTasks } from './results.tasks.ts'
+import { schemeTasks } from './comments.ts'
 import { routes } from './routes.ts'
 import { schemeRoutes } from './scheme.routes.ts'
+import { seed } from './seed.ts'
 import { sessionRoutes } from './sessions.routes.ts'
 import { sessionTasks } from './sessions.tasks.ts'
 import { tables, withPath } from './tables.ts'
@@ -30,7 +32,8 @@ export const assessments: Module = {
     ...resultRoutes(services),
     ...appraisalRoutes(services),
   ],
-  tasks: async (ctx) => (await Promise.all([panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
+  tasks: async (ctx) =>
+    (await Promise.all([schemeTasks(ctx), panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
   provides() {
     provideCalendarEntries(calendarEntries)
     consequences.set('assessment-appeal', ofAppeals)
@@ -38,4 +41,5 @@ export const assessments: Module = {
   },
   jobs: () => [remindJob],
   projections: [followingMoves('assessments', withPath)],
+  seed,
 }

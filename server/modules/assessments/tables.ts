@@ -15,6 +15,8 @@ export const tables: Placement[] = [
   { table: 'assessments.draw', ...byCounty, open: 'published to all who take part; experts stand in it by their ids alone' },
   { table: 'assessments.vacancy', ...byCounty },
   { table: 'assessments.plan', ...byCounty, open: 'no persons' },
+  { table: 'assessments.edition', ...byCounty },
+  { table: 'assessments.comment', ...byCounty },
   { table: 'assessments.seat', ...byCounty },
   { table: 'assessments.score', ...byCounty },
   { table: 'assessments.step', ...byCounty, values: { kind: sessionSteps } },
@@ -34,6 +36,8 @@ export const tables: Placement[] = [
 export const withPath = [
   'assessments.assessment',
   'assessments.session',
+  'assessments.edition',
+  'assessments.comment',
   'assessments.seat',
   'assessments.score',
   'assessments.step',

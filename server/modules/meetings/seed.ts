@@ -2,8 +2,8 @@
 import { rostersWithin } from '#members'
 import { demoId, findNode, type Kind as OrganisationKind, listNodes, seatsOf } from '#organisations'
 import { type Context, Scope, sql } from '#platform'
-import { addDays, dayOf } from '#rules'
-import { gatheringsOf } from './demo/calendar.ts'
+import { addDays, dayOf, Dice } from '#rules'
+import { gatheringsOf, type Ways } from './demo/calendar.ts'
 import type { DemoBranch, DemoGathering } from './demo/gathering.ts'
 import { villageGatherings } from './demo/village.ts'
 import { writeGatherings } from './demo/writing.ts'
@@ -21,13 +21,14 @@ const branchesAtOnce = 120
 export async function seed(ctx: Context): Promise<void> {
   const branches = await demoBranches(ctx)
   const borderTown = (await findNode(ctx, demoId('committee', '532530102000')))?.path ?? ''
+  const highways = (await findNode(ctx, demoId('highways')))?.path ?? '-'
   const namedFrom = addDays(dayOf(ctx.now), -namedDays)
   const isNamed = ({ branch, start }: DemoGathering) =>
     branch.path.startsWith(borderTown) || branch.id === homeOfTheFloating || start.slice(0, 10) >= namedFrom
   let writing: Promise<unknown> = Promise.resolve()
   for (let from = 0; from < branches.length; from += branchesAtOnce) {
     const part = branches.slice(from, from + branchesAtOnce)
-    const gatherings = part.flatMap((branch) => historyOf(branch, ctx.now))
+    const gatherings = part.flatMap((branch) => historyOf(branch, ctx.now, waysOf(branch, highways, ctx.now)))
     await writing
     writing = writeGatherings(ctx, part, gatherings, isNamed)
   }
@@ -35,9 +36,16 @@ export async function seed(ctx: Context): Promise<void> {
   await addAmendment(ctx)
 }
 
-function historyOf(branch: DemoBranch, now: Date): DemoGathering[] {
+/** The highway bureau assesses its offices: their records reach back to the beginning of last year, and some offices take more care than others. */
+function waysOf({ path }: DemoBranch, highways: string, now: Date): Ways | undefined {
+  if (!path.startsWith(highways)) return undefined
+  const office = new Dice(path.slice(0, path.indexOf('/', highways.length)))
+  return { months: 11 + Number(dayOf(now).slice(5, 7)), missed: office.of([0, 20, 50, 90, 150, 300]), late: office.of([0, 15, 60]) }
+}
+
+function historyOf(branch: DemoBranch, now: Date, ways: Ways | undefined): DemoGathering[] {
   if (branch.id === village) return villageGatherings(branch, now)
-  const history = gatheringsOf(branch, now)
+  const history = gatheringsOf(branch, now, ways)
   return branch.id === neighbour ? [...history.filter(({ state }) => state !== 'IN_PROGRESS'), goingOn(branch, now)] : history
 }
 

@@ -60,6 +60,7 @@ const places: [RegExp, (own: string, ...parts: string[]) => string][] = [
   [/^\/floating\/turns\?(.*)$/, (_own, search) => `/floating?${search}`],
   [/^\/reports(?:\/([\w-]+))?/, (_own, id) => (id === undefined ? '/reports' : `/reports?report=${id}`)],
   [/^\/admissions(?:\/([\w-]+))?/, (own, id) => `${pathTo(own, 'admissions')}${id === undefined ? '' : `?admission=${id}`}`],
+  [/^\/assessed(?:\/([\w-]+))?/, (_own, id) => (id === undefined ? '/assessed' : `/assessed?session=${id}`)],
   [/^\/members$/, (own) => pathTo(own, 'members')],
   [/^\/dues\/book(.*)$/, (own, search) => `${pathTo(own, 'dues')}${search}`],
   [/^\/meetings$/, (own) => pathTo(own, 'gatherings')],

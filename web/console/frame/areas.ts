@@ -55,6 +55,7 @@ const places = {
   reviews: { area: 'activities', path: '/o/:scope/reviews', needs: ['read:review', 'read:commitment', 'publish:study'] },
   scheme: { area: 'assessment', path: '/scheme', needs: ['run:assessment'] },
   appraisal: { area: 'assessment', path: '/appraisal', needs: ['run:assessment'] },
+  assessed: { area: 'assessment', path: '/assessed', needs: ['answer:assessment'] },
   study: { area: 'education', path: '/o/:scope/study', needs: ['publish:study', 'read:ledger'] },
   making: { area: 'education', path: '/making', needs: ['publish:study', 'write:gathering'] },
   news: { area: 'education', path: '/news', needs: ['read:organisation'] },

@@ -13,14 +13,21 @@ const announcedAhead = 5
 /** Longer than any of them lasts: what is confirmed has ended. */
 const recordedAfterMinutes = 150
 
+/** How far back the records of a branch reach, and how many of a thousand gatherings it misses or records late. */
+export interface Ways {
+  months: number
+  missed: number
+  late: number
+}
+
 /** Everything of one branch, oldest first. */
-export function gatheringsOf(branch: DemoBranch, now: Date): DemoGathering[] {
+export function gatheringsOf(branch: DemoBranch, now: Date, ways: Ways = { months: monthsBack, missed: 45, late: 18 }): DemoGathering[] {
   const dice = new Dice(`${branch.id} gatherings`)
   const today = dayOf(now)
-  const firstMonth = addMonths(`${today.slice(0, 7)}-01`, -monthsBack)
+  const firstMonth = addMonths(`${today.slice(0, 7)}-01`, -ways.months)
   const habits = habitsOf(branch, dice)
   const found: DemoGathering[] = []
-  for (let m = 0; m <= monthsBack + 1; m += 1) {
+  for (let m = 0; m <= ways.months + 1; m += 1) {
     const month = addMonths(firstMonth, m)
     for (const { day, kinds, topic } of inMonth(branch, habits, month, m, dice)) {
       if (day < branch.establishedOn) continue
@@ -31,6 +38,7 @@ export function gatheringsOf(branch: DemoBranch, now: Date): DemoGathering[] {
         `${day}T${kinds.includes('COMMITTEE_MEETING') ? habits.noon : habits.evening}:00+08:00`,
         now,
         dice,
+        ways,
       )
       if (gathering !== undefined) found.push(gathering)
     }
@@ -81,14 +89,22 @@ function inMonth(branch: DemoBranch, habits: ReturnType<typeof habitsOf>, month:
 const minutesBetween = (from: number, until: number) => (until - from) / 60_000
 
 /** The gathering as it stands now; undefined when it was missed or lies too far ahead. */
-function hold(branch: DemoBranch, kinds: readonly Kind[], topic: Topic, start: string, now: Date, dice: Dice): DemoGathering | undefined {
+function hold(
+  branch: DemoBranch,
+  kinds: readonly Kind[],
+  topic: Topic,
+  start: string,
+  now: Date,
+  dice: Dice,
+  ways: Ways,
+): DemoGathering | undefined {
   const ago = minutesBetween(Date.parse(start), now.getTime())
   const day = start.slice(0, 10)
   const daysAgo = ago / 1440
-  const missed = dice.permille(45)
+  const missed = dice.permille(ways.missed)
   const mode = dice.permille(180) ? 'HYBRID' : 'ONSITE'
   const few = !missed && dice.permille(9)
-  const late = daysAgo > 20 && dice.permille(18)
+  const late = daysAgo > 20 && dice.permille(ways.late)
   const state = stateOf(ago, missed, late, dice)
   if (state === undefined) return undefined
   const expected = (kinds.includes('COMMITTEE_MEETING') ? branch.committee : branch.people).filter((person) => person.since <= day)

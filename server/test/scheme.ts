@@ -1,0 +1,57 @@
+/** The scheme of an assessment, through the contract: drafted, changed, commented on, published. */
+import { randomUUID } from 'node:crypto'
+import { listAssessed } from '#contract/assessments'
+import type { BodyIn, ReturnsOf } from '#contract/operation'
+import * as contract from '#contract/schemes'
+import type { Person } from './person.ts'
+
+/** `organisationId`: the office that assesses. */
+export type Of = { organisationId: string; assessmentId: string }
+export type Work = ReturnsOf<typeof contract.getScheme>
+type Saved = BodyIn<typeof contract.putScheme>
+
+export async function draftScheme(
+  office: Person,
+  organisationId: string,
+  year: number,
+  from: 'FORMER' | 'STANDARD' = 'STANDARD',
+): Promise<Of> {
+  const params = { organisationId, assessmentId: randomUUID() }
+  await office.call(contract.draftAssessment, { params, body: { year, from } })
+  return params
+}
+
+/** What the editor sends. @param indicators what is changed of each, by its code */
+export function changed(
+  { assessment: { title, scheme }, units, edition }: Work,
+  indicators: Record<string, Partial<Saved['scheme']['indicators'][number]>> = {},
+): Saved {
+  const unitIds = units.filter(({ isChosen }) => isChosen).map(({ id }) => id)
+  return {
+    title,
+    scheme: { ...scheme, indicators: scheme.indicators.map((each) => ({ ...each, ...indicators[each.code] })) },
+    unitIds,
+    edition,
+  }
+}
+
+/** The address of a unit in an assessment that it can see. */
+export async function addressOfUnit(who: Person, unitId: string, { assessmentId }: Of) {
+  const { items } = await who.call(listAssessed, { params: { organisationId: unitId } })
+  return { organisationId: unitId, sessionId: items.find(({ id }) => id === assessmentId)?.sessionId ?? '' }
+}
+
+/** @param text null: the unit has no comment */
+export async function commentOn(who: Person, unitId: string, of: Of, text: string | null = null): Promise<void> {
+  await who.call(contract.commentOnScheme, { params: await addressOfUnit(who, unitId, of), body: { id: randomUUID(), text } })
+}
+
+/** From a draft without faults to PUBLISHED. @param answeringFor who answers for a unit: they say that it has no comment */
+export async function publishAtOnce(office: Person, params: Of, answeringFor: (unitId: string) => Person | Promise<Person>): Promise<Work> {
+  const { edition, units } = await office.call(contract.getScheme, { params })
+  await office.call(contract.simulateScheme, { params, body: { edition } })
+  await office.call(contract.consultOnScheme, { params, body: { edition } })
+  for (const { id } of units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken))
+    await commentOn(await answeringFor(id), id, params)
+  return office.call(contract.publishScheme, { params, body: { edition } })
+}

@@ -1,0 +1,13 @@
+import { AssessedPage } from '../../shared/assessed/AssessedPage.tsx'
+import { useSession } from '../../shared/session.tsx'
+import { useAddress } from '../frame/address.ts'
+
+export function Assessed() {
+  const address = useAddress()
+  const organisationId = useSession().post?.organisationId ?? ''
+  return (
+    <div className="page reading">
+      <AssessedPage organisationId={organisationId} sessionId={address.get('session')} onChoose={(session) => address.set({ session })} />
+    </div>
+  )
+}

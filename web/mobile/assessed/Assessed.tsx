@@ -1,0 +1,27 @@
+/** 年终考核 on the phone of whoever answers for a unit. Fetched when it is first opened. */
+import { useLocation, useParams } from 'wouter'
+import { AssessedPage } from '../../shared/assessed/AssessedPage.tsx'
+import { useT } from '../../shared/i18n.ts'
+import { useSession } from '../../shared/session.tsx'
+import { may } from '../meeting/gathering.ts'
+import { Page } from '../parts/Page.tsx'
+
+export function Assessed() {
+  const t = useT()
+  const { post } = useSession()
+  const { sessionId } = useParams<{ sessionId?: string }>()
+  const [, go] = useLocation()
+  return (
+    <Page title={t('mobile.assessed')} back="/">
+      {post !== null && may(post, 'answer:assessment', post.organisationId) ? (
+        <AssessedPage
+          organisationId={post.organisationId}
+          sessionId={sessionId}
+          onChoose={(id) => go(`/assessed/${id}`, { replace: true })}
+        />
+      ) : (
+        <p className="nothing">{t('schemes.standing.notForPost')}</p>
+      )}
+    </Page>
+  )
+}
