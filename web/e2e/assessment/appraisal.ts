@@ -37,7 +37,7 @@ export async function appraise(stage: Stage, { office, secretary, voters }: Cast
   const [first = office, ...others] = voters
   const voting = await stage.open(first, '/')
   await voting.getByRole('link', { name: /去投票/ }).click()
-  await voting.getByRole('group', { name: own.name, exact: true }).getByText('较好').click()
+  await voting.getByRole('group', { name: own.name, exact: true }).getByLabel('较好').check()
   await inBothThemes(voting, 'appraisal-ballot')
   await voting.getByRole('button', { name: '投进票箱' }).click()
   await voting.getByRole('dialog').getByRole('button', { name: '投进票箱' }).click()
