@@ -79,7 +79,7 @@ export function useTurns(fromRecords: readonly string[] = [], away?: string): Tu
         .join(' · '),
       act: say(act),
       href: office && kind.startsWith('floating.') ? (away ?? href) : href,
-      votes: kind === 'reviews.VOTE' || kind === 'reviews.ON_PAPER',
+      votes: ['reviews.VOTE', 'reviews.ON_PAPER', 'assessments.appraisal.vote', 'assessments.appraisal.again'].includes(kind),
       postId,
       grave: grave && say(grave),
       late: howLate(due === null ? undefined : daysLate(due, time)),
