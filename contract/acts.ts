@@ -48,6 +48,8 @@ export const acts: Record<string, { zh: string; en: string }> = {
   'assessments.session.opened': { zh: '评分交齐，开始合议', en: 'Open the marks of a panel for calibration' },
   'assessments.session.settled': { zh: '确定专家组的评分', en: 'Settle the marks of a panel' },
   'assessments.session.reopened': { zh: '专家组有变，重新评议', en: 'Reopen the marks of a panel that has changed' },
+  'assessments.sample.drawn': { zh: '随机抽取会议记录', en: 'Draw a sample of records' },
+  'assessments.evidence.opened': { zh: '专家查阅被考核单位的记录', en: 'An expert opens records of a unit' },
   'assessments.marks.given': { zh: '提交评分', en: 'Give marks' },
   'assessments.marks.calibrated': { zh: '合议时调整评分或说明理由', en: 'Change or explain a mark in calibration' },
   'assessments.expert.missed': { zh: '不再等一位专家', en: 'Go on without an expert' },

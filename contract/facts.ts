@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { Reckoning } from './assessments.ts'
 import { vocabulary } from './vocabulary.ts'
-import { Day, page, PageQuery, Sentence } from './words.ts'
+import { Day, Id, page, PageQuery, Sentence } from './words.ts'
 
 export const factTopics = vocabulary({
   DUTIES: { zh: '组织生活', en: 'Organisational life' },
@@ -60,6 +60,8 @@ export const FactRow = z.object({
   what: Sentence,
   /** It is where points were lost; such rows come first. */
   lacks: z.boolean(),
+  /** The records behind it, where it has some. */
+  gatheringIds: z.array(Id).optional(),
 })
 
 export const FactQuery = PageQuery.extend({ fact: z.enum(facts) })

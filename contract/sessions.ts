@@ -1,9 +1,10 @@
 /** The session 考核会 of one unit: how it is held, what each expert notes and gives, and the calibration 合议 that follows. */
 import { z } from 'zod'
 import { assessed, assessing, Indicator, IndicatorCode, Points, Reckoning, scoring, sessionStates } from './assessments.ts'
+import { FactQuery, FactRow, FactRows, facts, UnitStanding } from './facts.ts'
 import { operation } from './operation.ts'
 import { vocabulary } from './vocabulary.ts'
-import { Done, Id, idParams, line, Moment, Sentence, text, Version } from './words.ts'
+import { Day, Done, Id, idParams, line, Moment, Sentence, text, Version } from './words.ts'
 
 export const sessionSteps = vocabulary({
   BEGIN: { zh: '开始', en: 'Begun' },
@@ -43,8 +44,16 @@ const Held = z.object({
   heldSeconds: z.int(),
 })
 
+/** `rows` are the first of `among` gatherings, ordered by id and shuffled by `Dice` with this seed. */
+export const Sample = z.object({ seed: z.string(), among: z.int(), rows: z.array(FactRow.required()) })
+
 /** While it is held: the first `readingMinutes` are for reading, and `item` is the indicator that is being discussed. */
-const Live = Held.extend({ readingMinutes: z.int(), item: z.string().nullable(), indicators: z.array(Indicator) })
+const Live = Held.extend({
+  readingMinutes: z.int(),
+  item: z.string().nullable(),
+  indicators: z.array(Indicator),
+  sample: Sample.nullable(),
+})
 
 const Panellist = z.object({
   accountId: Id,
@@ -53,6 +62,8 @@ const Panellist = z.object({
   standing: z.enum(standings),
   /** Is anything awaited from them: their marks, or a reason in calibration? */
   owes: z.boolean(),
+  /** The office waits for them no longer, whether they had given or not. */
+  missed: z.boolean(),
 })
 
 const Step = z.object({
@@ -136,6 +147,77 @@ export const putSessionItem = operation({
   body: z.strictObject({ code: IndicatorCode }),
   returns: Done,
   fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'WENT_ON_WITHOUT'],
+})
+
+export const drawSessionSample = operation({
+  id: 'assessments.drawSessionSample',
+  method: 'PUT',
+  path: `${scoring.path}/sample`,
+  summary: { zh: '随机抽几份会议记录当场看，只抽一次', en: 'Draw a few records to be looked at live, once' },
+  ...ofExpert,
+  body: z.strictObject({}),
+  returns: Done,
+  fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'NOTHING_TO_DRAW', 'WENT_ON_WITHOUT'],
+})
+
+export const getEvidence = operation({
+  id: 'assessments.getEvidence',
+  method: 'GET',
+  path: `${scoring.path}/evidence`,
+  summary: { zh: '被考核单位各项指标的数字', en: 'The figures of the unit, by indicator' },
+  ...ofExpert,
+  returns: UnitStanding,
+  fails: whileOpen,
+})
+
+export const listEvidenceRows = operation({
+  id: 'assessments.listEvidenceRows',
+  method: 'GET',
+  path: `${scoring.path}/evidence/rows`,
+  summary: { zh: '查阅一个数字背后的记录，被考核单位看得到谁查阅过', en: 'Open the rows behind a figure; the unit sees who did' },
+  ...ofExpert,
+  query: FactQuery,
+  returns: FactRows,
+  fails: whileOpen,
+})
+
+/** `fact`: behind one of whose rows the gathering stands; without it, it is of the sample. */
+export const EvidenceQuery = z.strictObject({ gatheringId: Id, fact: z.enum(facts).optional() })
+
+export const EvidenceRecord = z.object({
+  organisationName: z.string(),
+  title: z.string(),
+  heldOn: Day,
+  expected: z.int(),
+  present: z.int(),
+  agenda: z.array(z.string()),
+  minutes: z.string(),
+  resolutions: z.array(z.string()),
+  pictureIds: z.array(Id),
+  /** Files that cannot be shown without handing them out. */
+  otherFiles: z.int(),
+})
+
+export const getEvidenceRecord = operation({
+  id: 'assessments.getEvidenceRecord',
+  method: 'GET',
+  path: `${scoring.path}/evidence/record`,
+  summary: { zh: '查阅一份会议记录，被考核单位看得到谁查阅过', en: 'Open the record of a gathering; the unit sees who did' },
+  ...ofExpert,
+  query: EvidenceQuery,
+  returns: EvidenceRecord,
+  fails: whileOpen,
+})
+
+export const getEvidencePicture = operation({
+  id: 'assessments.getEvidencePicture',
+  method: 'GET',
+  path: `${scoring.path}/evidence/picture`,
+  summary: { zh: '看会议记录里的一张照片，被考核单位看得到谁看过', en: 'Look at a picture of a record; the unit sees who did' },
+  ...ofExpert,
+  query: EvidenceQuery.extend({ fileId: Id }),
+  returns: z.unknown(),
+  fails: whileOpen,
 })
 
 export const putPad = operation({
@@ -228,9 +310,12 @@ export const getOwnSession = operation({
   id: 'assessments.getOwnSession',
   method: 'GET',
   path: `${assessed.path}/session`,
-  summary: { zh: '本组织的考核会：进行到哪一项', en: 'The session of this organisation, and which item it is at' },
+  summary: {
+    zh: '本组织的考核会：进行到哪一项，专家查阅了什么',
+    en: 'The session of this organisation: which item it is at, and what the experts opened',
+  },
   access: assessed.access,
   params: assessed.params,
-  returns: Live,
+  returns: Live.extend({ openings: z.array(z.object({ id: Id, name: z.string(), what: Sentence, at: Moment })) }),
   fails: ['NOT_FOUND'],
 })

@@ -95,6 +95,7 @@ const Appraisal = lazy(async () => ({ default: (await import('./appraisal/Apprai
 const Assessed = lazy(async () => ({ default: (await import('./assessed/Assessed.tsx')).Assessed }))
 const Dues = lazy(async () => ({ default: (await import('./dues/Dues.tsx')).Dues }))
 const Admissions = lazy(async () => ({ default: (await import('./admission/Admissions.tsx')).Admissions }))
+const Sessions = lazy(async () => ({ default: (await import('./sessions/Sessions.tsx')).Sessions }))
 const Proposals = lazy(async () => ({ default: (await import('./transfers/Proposals.tsx')).Proposals }))
 const Floating = lazy(async () => ({ default: (await import('./floating/Floating.tsx')).Floating }))
 const rooms = () => import('./rooms/RoomPages.tsx')
@@ -233,6 +234,10 @@ function Inside() {
           <Route path="/assessed/:sessionId?" component={Assessed} />
           <Route path="/dues/*?" component={Dues} />
           <Route path="/transfers" component={Proposals} />
+          <Route path="/sessions">
+            <Sessions />
+          </Route>
+          <Route path="/sessions/:sessionId">{({ sessionId }) => <Sessions key={sessionId} sessionId={sessionId} />}</Route>
           <Route path="/pass" component={Pass} />
           <Route path="/near">
             <Near />

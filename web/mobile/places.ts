@@ -70,8 +70,9 @@ const places = (who: Who): readonly Place[] => [
 export const placesFor = (who: Who, at?: Place['at']): Place[] =>
   places(who).filter((place) => (at === undefined || place.at === at) && (place.shown?.(who) ?? true))
 
-/** The third tab follows the post: 支部 for members and who looks after a branch, 办件 for an office, 全省 and the like for who looks after many, 身边 for residents. */
+/** The third tab follows the post: 支部 for members and who looks after a branch, 办件 for an office, 考核 for an expert, 全省 and the like for who looks after many, 身边 for residents. */
 export function workOf({ me, post }: Who): { href: string; icon: 'people' | 'list'; name: string } | undefined {
+  if (may(post, 'score:assessment', post?.organisationId)) return { href: '/sessions', icon: 'list', name: 'assessment' }
   if (may(post, 'handle:case')) return { href: '/desk', icon: 'list', name: 'desk' }
   if (may(post, 'read:duty') && !writes({ me, post }) && !may(post, 'attend:gathering'))
     return {

@@ -48,7 +48,8 @@ export async function calibrationOf(ctx: Context, sitting: Sitting): Promise<z.o
       standsOut: far[n]?.includes(code) ?? false,
     }))
     const all = marks.map(({ mark }) => mark)
-    return { code, ...panelMean(all, when), marks }
+    const { mean, sentence } = panelMean(all, when)
+    return { code, mean, sentence, marks }
   })
   const changes = turns.flatMap((turn, n) => {
     const before = turns[n - 1]

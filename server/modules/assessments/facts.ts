@@ -43,11 +43,12 @@ const duties: Source = async ({ ctx, year, isInside }) => {
   const names = new Map(organisations.map(({ id, name }) => [id, name]))
   return (await dutiesOfYear(ctx, organisations, year))
     .filter(({ state }) => ['MET', 'MET_LATE_ENTRY', 'MISSED'].includes(state))
-    .map(({ organisationId, ruleId, state, metOn, periodEnd, sentence }) => ({
+    .map(({ organisationId, ruleId, state, metOn, periodEnd, sentence, gatheringIds }) => ({
       organisationName: names.get(organisationId) ?? '',
       day: metOn ?? periodEnd,
       what: sentence,
       lacks: state === 'MISSED',
+      gatheringIds,
       kinds: [ruleId],
     }))
 }
@@ -57,7 +58,7 @@ const kindsInWords = JSON.stringify(gatheringKinds, [...Object.keys(gatheringKin
 /** A title may name somebody, so a row says what kind it was and how many came. */
 const gatherings = each(
   ({ first, last }) => sql`
-    select g.held_on as day, not bool_and(s.valid) as lacks,
+    select g.held_on as day, not bool_and(s.valid) as lacks, array[g.id] as gathering_ids,
       array_agg(s.kind) filter (where s.valid) || case when g.late_entry then array['LATE'] end as kinds,
       ${say(
         sql`format('%s：应到%s人，实到%s人%s', string_agg(k.words ->> 'zh', '、' order by s.place), g.expected, g.present, case when g.late_entry then '（补录）' end)`,

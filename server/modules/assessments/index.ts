@@ -3,6 +3,7 @@ import { consequences } from '#cases'
 import { followingMoves } from '#organisations'
 import { provideCalendarEntries } from '#papers'
 import type { Module } from '#platform'
+import { roomKinds } from '#rooms'
 import { ofAppeals } from './appeal.ts'
 import { appraisalRoutes } from './appraisal.routes.ts'
 import { appraisalTasks } from './appraisal.tasks.ts'
@@ -17,6 +18,7 @@ import { schemeTasks } from './comments.ts'
 import { routes } from './routes.ts'
 import { schemeRoutes } from './scheme.routes.ts'
 import { seed } from './seed.ts'
+import { ofSessions } from './sessions.room.ts'
 import { sessionRoutes } from './sessions.routes.ts'
 import { sessionTasks } from './sessions.tasks.ts'
 import { tables, withPath } from './tables.ts'
@@ -28,7 +30,7 @@ export const assessments: Module = {
     ...routes(),
     ...schemeRoutes(),
     ...panelRoutes(services),
-    ...sessionRoutes(),
+    ...sessionRoutes(services),
     ...resultRoutes(services),
     ...appraisalRoutes(services),
   ],
@@ -36,6 +38,7 @@ export const assessments: Module = {
     (await Promise.all([schemeTasks(ctx), panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
   provides() {
     provideCalendarEntries(calendarEntries)
+    roomKinds.set('session', ofSessions)
     consequences.set('assessment-appeal', ofAppeals)
     consequences.set('assessment-mending', ofMending)
   },

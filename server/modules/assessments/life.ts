@@ -8,7 +8,8 @@
 import { randomUUID } from 'node:crypto'
 import type { BodyOf } from '#contract/operation'
 import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/sessions'
-import { cannot, type Context, insert, type Node, sentAgain, sql, update, wrong } from '#platform'
+import { cannot, type Context, insert, type Node, sentAgain, type Services, sql, update, wrong } from '#platform'
+import { closeRoom, openRoom } from '#rooms'
 import { dayOf, leastScores } from '#rules'
 import { measure } from './measure.ts'
 import { type Assessment, assessmentOf, getSeated, type Seat, scoresThatCount, seatsOf, type Session, whenOf } from './read.ts'
@@ -111,6 +112,10 @@ function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Da
     )
 }
 
+/** Its id is that of the session. One that a host has ended opens again when the session is resumed. */
+const openVideo = (ctx: Context, { session: { id, unitName }, assessment: { organisationId, county, title } }: Sitting) =>
+  openRoom(ctx, { id, at: { id: organisationId, county }, kind: 'session', subjectId: id, title: `${title} · ${unitName}` })
+
 async function begin(ctx: Context, seated: Seated): Promise<void> {
   const { session, assessment, seat } = seated
   mustBeTime(seated, ctx.now)
@@ -119,11 +124,18 @@ async function begin(ctx: Context, seated: Seated): Promise<void> {
     where county = ${assessment.county} and id = ${assessment.id} and state = 'PUBLISHED'`)
   const measured = await measure(ctx, assessment, session)
   await change(ctx, session, { state: 'HOLDING', measured, runningSince: ctx.now.toISOString(), leaderId: seat.accountId })
+  await openVideo(ctx, seated)
   happened(ctx, 'assessments.session.begun', seated)
 }
 
 /** Any expert interrupts and resumes, since it may be the chair's line that dropped. What is so already is not done again. */
-export async function takeStep(ctx: Context, seated: Seated, id: string, { kind, reason }: BodyOf<typeof putSessionStep>): Promise<void> {
+export async function takeStep(
+  ctx: Context,
+  services: Services,
+  seated: Seated,
+  id: string,
+  { kind, reason }: BodyOf<typeof putSessionStep>,
+): Promise<void> {
   const { session, seat } = seated
   const before = await ctx.find(
     sql<{ kind: string }>`select kind from assessments.step where county = ${session.county} and session_id = ${session.id} and id = ${id}`,
@@ -148,12 +160,14 @@ export async function takeStep(ctx: Context, seated: Seated, id: string, { kind,
       return happened(ctx, 'assessments.session.interrupted', seated)
     case 'RESUME':
       await change(ctx, session, { state: 'HOLDING', runningSince: ctx.now.toISOString() })
+      await openVideo(ctx, seated)
       return happened(ctx, 'assessments.session.resumed', seated)
     case 'LEAD':
       await change(ctx, session, { leaderId: seat.accountId })
       return happened(ctx, 'assessments.session.led', seated)
     case 'END':
       await change(ctx, session, { state: 'SCORING', item: null, ...stopped })
+      await closeRoom(ctx, services, session.id)
       happened(ctx, 'assessments.session.ended', seated)
       return openWhenAllGave(ctx, { ...seated, session: { ...session, state: 'SCORING' } })
   }

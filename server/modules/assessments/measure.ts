@@ -53,6 +53,6 @@ export async function listFactRows(
   if (!factsOf(scheme).includes(fact)) throw new DomainError('NOT_FOUND')
   const rows = (await recordsOf(ctx, path, year)(fact)).toSorted((a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day))
   const end = Number(cursor) + limit
-  const items = rows.slice(Number(cursor), end).map(({ organisationName, day, what, lacks }) => ({ organisationName, day, what, lacks }))
+  const items = rows.slice(Number(cursor), end).map(({ kinds: _kinds, ...row }) => row)
   return { items, next: end < rows.length ? String(end) : null, count: rows.length }
 }

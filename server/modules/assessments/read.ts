@@ -1,6 +1,7 @@
 /** An assessment and its sessions, as each of the three who take part may reach them: the office, an expert, the unit. */
 import type { z } from 'zod'
 import type { Assessment as Shown, sessionStates } from '#contract/assessments'
+import type { Sample } from '#contract/sessions'
 import { type Context, DomainError, type Node, sql } from '#platform'
 import { type Marks, type Measured, type When, yearEnd } from '#rules'
 
@@ -19,8 +20,10 @@ export interface Session {
   room: number | null
   startsAt: string | null
   minutes: number | null
+  readingMinutes: number
   measured: Measured | null
   item: string | null
+  sample: z.output<typeof Sample> | null
   leaderId: string | null
   /** Without the stretch that is running: see `heldSecondsOf`. */
   heldSeconds: number

@@ -1,8 +1,10 @@
 import * as contract from '#contract/sessions'
-import { type Context, DomainError, done, handle, type Handled, sql } from '#platform'
+import { type Context, DomainError, done, handle, type Handled, type Services, sql } from '#platform'
 import { calibrate, calibrationOf, goOn, panelOf, settle, settles } from './calibration.ts'
+import { drawSample, listOpenings, openPicture, openRecord, openRows } from './evidence.ts'
 import { getActing, getOpenSeat, heldSecondsOf, leads, type Seated, type Sitting, takeStep, turnTo } from './life.ts'
 import { give, keepPad, listNotes, listOwnTurns, readPad, takeNote } from './marks.ts'
+import { standingOf } from './measure.ts'
 import { getAssessed, getAssessment, getSession, sessionsOf } from './read.ts'
 import { listSeated } from './sessions.tasks.ts'
 
@@ -13,8 +15,9 @@ function held(ctx: Context, { session, assessment }: Sitting) {
 
 const live = (ctx: Context, sitting: Sitting) => ({
   ...held(ctx, sitting),
-  readingMinutes: 0,
+  readingMinutes: sitting.session.readingMinutes,
   item: sitting.session.item,
+  sample: sitting.session.sample,
   indicators: sitting.assessment.scheme.indicators,
 })
 
@@ -30,7 +33,7 @@ async function progress(ctx: Context, sitting: Sitting) {
     }>`select kind, at, by_name, about_name, reason from assessments.step where county = ${county} and session_id = ${id} order by turn`,
   )
   const seats = await panelOf(ctx, sitting)
-  const panel = seats.map(({ accountId, name, chairs, standing, owes }) => ({ accountId, name, chairs, standing, owes }))
+  const panel = seats.map(({ accountId, name, chairs, standing, owes, missed }) => ({ accountId, name, chairs, standing, owes, missed }))
   return { seats, shown: { panel, steps, calibration: await calibrationOf(ctx, sitting) } }
 }
 
@@ -53,7 +56,7 @@ async function forExpert(ctx: Context, seated: Seated) {
   }
 }
 
-export const sessionRoutes = (): Handled[] => [
+export const sessionRoutes = (services: Services): Handled[] => [
   handle(contract.listMySessions, async (ctx, { node }) => ({
     items: (await listSeated(ctx, node)).map(({ seat, gave, ...sitting }) => ({
       ...held(ctx, sitting),
@@ -63,11 +66,27 @@ export const sessionRoutes = (): Handled[] => [
   })),
   handle(contract.getSeatedSession, async (ctx, { node, params }) => forExpert(ctx, await getOpenSeat(ctx, node, params.sessionId))),
   handle(contract.putSessionStep, async (ctx, { node, params, body }) =>
-    done(takeStep(ctx, await getActing(ctx, node, params.sessionId), params.stepId, body)),
+    done(takeStep(ctx, services, await getActing(ctx, node, params.sessionId), params.stepId, body)),
   ),
   handle(contract.putSessionItem, async (ctx, { node, params, body }) =>
     done(turnTo(ctx, await getActing(ctx, node, params.sessionId), body)),
   ),
+  handle(contract.drawSessionSample, async (ctx, { node, params }) => done(drawSample(ctx, await getActing(ctx, node, params.sessionId)))),
+  handle(contract.getEvidence, async (ctx, { node, params }) => {
+    const { assessment, session } = await getOpenSeat(ctx, node, params.sessionId)
+    return standingOf(ctx, assessment, session)
+  }),
+  handle(contract.listEvidenceRows, async (ctx, { node, params, query }) =>
+    openRows(ctx, await getOpenSeat(ctx, node, params.sessionId), query),
+  ),
+  handle(contract.getEvidenceRecord, async (ctx, { node, params, query }) =>
+    openRecord(ctx, await getOpenSeat(ctx, node, params.sessionId), query),
+  ),
+  handle(contract.getEvidencePicture, async (ctx, { node, params, query, answer }) => {
+    await openPicture(ctx, await getOpenSeat(ctx, node, params.sessionId), query, query.fileId)
+    answer.kept(await services.files.openHeld(ctx, query.fileId))
+    return undefined
+  }),
   handle(contract.putPad, async (ctx, { node, params, body }) => keepPad(ctx, await getActing(ctx, node, params.sessionId), body)),
   handle(contract.giveMarks, async (ctx, { node, params, body }) => done(give(ctx, await getActing(ctx, node, params.sessionId), body))),
   handle(contract.putSessionNote, async (ctx, { node, params, body }) =>
@@ -89,5 +108,8 @@ export const sessionRoutes = (): Handled[] => [
     if (sitting.assessment.id !== params.assessmentId) throw new DomainError('NOT_FOUND')
     return done(goOn(ctx, sitting, body))
   }),
-  handle(contract.getOwnSession, async (ctx, { node, params }) => live(ctx, await getAssessed(ctx, node, params.sessionId))),
+  handle(contract.getOwnSession, async (ctx, { node, params }) => {
+    const sitting = await getAssessed(ctx, node, params.sessionId)
+    return { ...live(ctx, sitting), openings: await listOpenings(ctx, sitting) }
+  }),
 ]

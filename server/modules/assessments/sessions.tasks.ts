@@ -68,17 +68,12 @@ async function ofOffice(ctx: Context, sitting: Sitting): Promise<Said | undefine
   const { session, assessment } = sitting
   const panel = await panelOf(ctx, sitting)
   const [unit, least] = [session.unitName, leastScores(whenOf(assessment))]
-  const act = say('去看看', 'Look')
-  if (panel.filter(({ standing }) => standing === 'GIVEN' || standing === 'AWAITED').length < least) {
-    const note = say(`至少要有${least}位专家评分，请安排替补。`, `At least ${least} must give their marks; seat a replacement.`)
-    return { what: 'few', title: say(`${unit}的专家不够了`, `Too few experts are left for ${unit}`), note, act }
-  }
-  // A panel marks while it sits, or before its next session: the office hears of it only when all others have.
+  // A panel marks while it sits, or before its next session: the office hears of it only when enough others have.
   const awaited = panel.filter(({ owes }) => owes).map(({ name }) => name)
   if (awaited.length === 0 || panel.filter(({ standing }) => standing === 'GIVEN').length < least) return undefined
   const { zh, en } = fewNames(awaited)
   const note = say('联系不上的，可以写明原因不再等待。', 'If they cannot be reached, go on without them, with a reason.')
-  return { what: 'await', title: say(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), note, act }
+  return { what: 'await', title: say(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), note, act: say('去看看', 'Look') }
 }
 
 async function ofUnit(ctx: Context, session: Session): Promise<Said> {

@@ -1,12 +1,18 @@
 /** A session from its beginning to settled marks, and its bad luck. */
 import { randomUUID } from 'node:crypto'
+import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putFile } from '#contract/files'
+import { putConflict } from '#contract/panels'
 import * as contract from '#contract/sessions'
+import { enterRoom, getGrant } from '#contract/rooms'
 import { putAct } from '#contract/sync'
 import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
 import { insert, setClock, sql } from '#platform'
-import { plantAssessment } from '../../test/assessment.ts'
+import { Dice, dayOf } from '#rules'
+import { plainScheme, plantAssessment } from '../../test/assessment.ts'
+import { holdThemeDay } from '../../test/gathering.ts'
 import { type At, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../test/session.ts'
 import { panelChanged } from './life.ts'
 
@@ -25,12 +31,12 @@ beforeAll(async () => {
 afterAll(() => home.close())
 
 /** An assessment of a year of its own, with one session whose time has come. */
-async function plant(experts: readonly Person[]) {
+async function plant(experts: readonly Person[], scheme = plainScheme) {
   const [by, unit] = [home.node('甲镇党委'), home.node('甲村党支部')]
   const { assessmentId, sessionId } = await home.inside(async (ctx) => {
     const accounts = experts.map(({ accountId }) => accountId)
     await ctx.query(sql`update assessments.assessment set year = ${(year += 1)} where year = 2025`)
-    return plantAssessment(ctx, by, unit, accounts)
+    return plantAssessment(ctx, by, unit, accounts, scheme)
   })
   const params = { organisationId: by.id, sessionId }
   const ofOffice = { organisationId: by.id, assessmentId }
@@ -50,6 +56,86 @@ const tasksOf = async (person: Person, { sessionId }: At) =>
   (await person.call(listMyTasks)).items.filter(({ key }) => key.startsWith(`session:${sessionId}`)).map(({ kind }) => kind.split('.')[1])
 const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
 const both = (mark: number) => ({ marks: { 1: mark, 2: mark } })
+
+test('evidence opens only to a seat while the assessment is open, the unit sees who opened what, and the sample is drawn once', async () => {
+  const [unit, other] = [home.node('甲村党支部'), home.node('乙村党支部')]
+  const hold = async (branch: typeof unit) =>
+    (await holdThemeDay(await home.signIn('RECORDER', branch), await home.signIn('BRANCH_SECRETARY', branch), branch)).gatheringId
+  await Promise.all([home.addMembers(unit, 3), home.addMembers(other, 3)])
+  const [held, foreign] = [[await hold(unit), await hold(unit), await hold(unit), await hold(unit)].toSorted(), await hold(other)]
+  const fileId = randomUUID()
+  const picture = await sharp({ create: { width: 8, height: 8, channels: 3, background: 'green' } })
+    .png()
+    .toBuffer()
+  await secretary.call(putFile, { params: { fileId }, query: { name: 'a.png' }, body: picture })
+  const counted = { code: '3', parent: null, name: '活动', kind: 'BONUS', weight: 500, formula: 'gatherings' } as const
+  const { params, ofUnit, ofOffice } = await plant([chair, second, third], {
+    ...plainScheme,
+    indicators: [...plainScheme.indicators, counted],
+  })
+  const set = (to: ReturnType<typeof insert>) =>
+    home.inside((ctx) => ctx.query(sql`update assessments.assessment set ${to} where id = ${ofOffice.assessmentId}`))
+  await set(sql`year = ${Number(dayOf(new Date()).slice(0, 4))}`)
+  await home.inside((ctx) => ctx.query(sql`update meetings.gathering set file_ids = ${[fileId]} where id = ${held[0]}`))
+  await takeSessionStep(chair, params, 'BEGIN')
+  await hold(unit)
+  expect(await second.call(contract.getEvidence, { params })).toMatchObject({ isFrozen: true, measured: { gatherings: 4 } })
+
+  const query = { fact: 'gatherings', gatheringId: held[0] ?? '' } as const
+  for (const _twice of [1, 2]) await second.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
+  expect(await second.call(contract.getEvidenceRecord, { params, query })).toMatchObject({
+    minutes: '学习了新党章。',
+    pictureIds: [fileId],
+  })
+  expect(await second.ask(contract.getEvidencePicture, { params, query: { ...query, fileId } })).toMatchObject({ status: 200 })
+  const refused = await Promise.all([
+    fourth.refusal(contract.getEvidenceRecord, { params, query }),
+    second.refusal(contract.getEvidenceRecord, { params, query: { ...query, gatheringId: foreign } }),
+    second.refusal(contract.getEvidenceRecord, { params, query: { ...query, fact: 'gatheringsValid' } }),
+    second.refusal(contract.getEvidenceRecord, { params, query: { gatheringId: query.gatheringId } }),
+    second.refusal(contract.getEvidencePicture, { params, query: { ...query, gatheringId: held[1] ?? '', fileId } }),
+  ])
+  expect(refused.map(({ status }) => status)).toEqual([404, 404, 404, 404, 404])
+  const { openings } = await secretary.call(contract.getOwnSession, { params: ofUnit })
+  expect(new Set(openings.map(({ name, what }) => `${name} ${what.zh.split('：')[0]}`))).toEqual(
+    new Set(['专家2 清单', '专家2 会议记录', '专家2 照片']),
+  )
+
+  expect(await second.refusal(contract.drawSessionSample, { params, body: {} })).toMatchObject({ code: 'NOT_LEADING' })
+  await chair.call(contract.drawSessionSample, { params, body: {} })
+  const { sample } = await seen(second, params)
+  await chair.call(contract.drawSessionSample, { params, body: {} })
+  expect((await secretary.call(contract.getOwnSession, { params: ofUnit })).sample).toEqual(sample)
+  const { items } = await chair.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
+  const again = new Dice(sample?.seed ?? '').shuffled(items.flatMap(({ gatheringIds = [] }) => gatheringIds).toSorted()).slice(0, 3)
+  expect(sample?.rows.flatMap(({ gatheringIds }) => gatheringIds)).toEqual(again)
+  await third.call(contract.getEvidenceRecord, { params, query: { gatheringId: again[0] ?? '' } })
+
+  await set(sql`state = 'CLOSED', year = 1999`)
+  expect(await second.refusal(contract.getEvidenceRecord, { params, query })).toMatchObject({ code: 'ASSESSMENT_CLOSED' })
+})
+
+test('the video is for the panel, the unit and the office while the session lasts; who stands aside leaves it', async () => {
+  const { params, ofOffice, ofUnit } = await plant([chair, second, third])
+  const entering = { params: { roomId: params.sessionId }, body: { watches: false } }
+  const strangers = [
+    fourth,
+    await home.signIn('BRANCH_SECRETARY', '乙村党支部'),
+    await home.signIn('MEMBER', '甲村党支部'),
+    await home.signIn('ORG_DEPARTMENT', '甲县委'),
+  ]
+  await takeSessionStep(chair, params, 'BEGIN')
+  const answers = await Promise.all([chair, secretary, office, ...strangers].map((person) => person.ask(enterRoom, entering)))
+  expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 404, 404, 404, 404])
+  const { seatId, key } = await third.call(enterRoom, entering)
+  await office.call(putConflict, {
+    params: { ...ofOffice, accountId: third.accountId, unitId: ofUnit.organisationId },
+    body: { ground: 'KIN' },
+  })
+  expect(await third.refusal(getGrant, { params: { seatId }, secret: key })).toMatchObject({ code: 'REMOVED' })
+  await takeSessionStep(chair, params, 'END')
+  expect(await secretary.refusal(enterRoom, entering)).toMatchObject({ code: 'ROOM_ENDED' })
+})
 
 test('the chair begins on its day, another expert once its time has come, and nobody without a seat', async () => {
   const { params } = await plant([chair, second, third])
@@ -180,6 +266,14 @@ test('the office goes on without a missing expert while enough are left; their l
   expect(await seen(second, params)).toMatchObject({ state: 'SETTLED', calibration: { reckoning: { total: 8100 } } })
 })
 
+test('the office hears whom the marks wait for, once it could go on', async () => {
+  const { params } = await ended([chair, second, third, fourth])
+  for (const expert of [chair, second]) await giveAllMarks(expert, params, 8000)
+  expect(await tasksOf(office, params)).toEqual([])
+  await giveAllMarks(third, params, 8000)
+  expect(await tasksOf(office, params)).toEqual(['await'])
+})
+
 test('a brother is found after settling: his marks go, and his replacement sees none before giving', async () => {
   const { params, ofOffice } = await plant([chair, second, third])
   await holdSession([chair, second, third], params)
@@ -192,7 +286,6 @@ test('a brother is found after settling: his marks go, and his replacement sees 
     })
   await changePanel(sql`update assessments.seat set recused_at = now() where session_id = ${sessionId} and account_id = ${third.accountId}`)
   expect(await third.refusal(contract.getSeatedSession, { params })).toMatchObject({ status: 404 })
-  expect(await tasksOf(office, params)).toEqual(['few'])
   await changePanel(insert('assessments.seat', { county, sessionId, accountId: fourth.accountId, path, name: '替补' }))
   expect(await seen(fourth, params)).toMatchObject({ state: 'SCORING', calibration: null })
   expect((await office.call(contract.listProgress, { params: ofOffice })).items).toMatchObject([{ calibration: null }])

@@ -20,6 +20,7 @@ export const tables: Placement[] = [
   { table: 'assessments.seat', ...byCounty },
   { table: 'assessments.score', ...byCounty },
   { table: 'assessments.step', ...byCounty, values: { kind: sessionSteps } },
+  { table: 'assessments.opening', ...byCounty },
   { table: 'assessments.pad', ...byCounty },
   { table: 'assessments.note', ...byCounty },
   { table: 'assessments.appraisal', ...byCounty, values: { state: appraisalStates }, open: 'no persons' },
@@ -53,4 +54,5 @@ export const withPath = [
   'assessments.acceptance',
   'assessments.appeal',
   'assessments.mending',
+  'assessments.opening',
 ]

@@ -1,6 +1,7 @@
 /**
  * A computer becomes a counter when the counter's page is first opened on it. From then on the console opens there without a network, and sends what waits
- * whichever page is shown. So is one that opens the console at a station node. Other desks keep nothing.
+ * whichever page is shown. So is one that opens the console at a station node. So is the
+ * desk of an expert, for their marks and notes. Other desks keep nothing.
  */
 import { useEffect } from 'react'
 import { me } from '#contract/identity'
@@ -22,7 +23,7 @@ export function becomeCounter(): void {
   // Only who is here is answered from what is kept: every other page of the console asks the platform, or says that it cannot.
   startOffline(
     () => true,
-    ({ id }) => id === me.id,
+    ({ id }) => id === me.id || id === 'assessments.giveMarks' || id === 'assessments.putSessionNote',
   )
   if ('serviceWorker' in navigator) void navigator.serviceWorker.register('/console-sw.js', { scope: '/console' }).catch(() => {})
 }

@@ -64,8 +64,8 @@ function Inside() {
         onFind={() => setFinding(true)}
         scope={reads ? { id: scope, open: treeOpen, onOpen: () => setTree({ open: !treeOpen, path }) } : undefined}
       />
-      {/* Counter and queue go on without a network, and say so themselves. */}
-      {page !== 'counter' && page !== 'queue' && <TruthLine />}
+      {/* Counter, queue and an expert's pad go on without a network, and say so themselves. */}
+      {page !== 'counter' && page !== 'queue' && page !== 'sessions' && <TruthLine />}
       {reads && treeOpen && (
         <nav className="frame-tree" aria-label={t('console.tree.title')}>
           <OrganisationTree key={post.id} rootId={post.organisationId} selectedId={scope} />

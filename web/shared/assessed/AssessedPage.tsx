@@ -5,6 +5,7 @@ import { getUnitStanding, listUnitRows } from '#contract/schemes'
 import { inPoints } from '#rules'
 import { useT } from '../i18n.ts'
 import { useOperation } from '../query.ts'
+import { OwnSession } from '../sessions/OwnSession.tsx'
 import { Empty, Failed, Loading } from '../states.tsx'
 import { OwnComments } from './Comments.tsx'
 import { Indicators } from './Indicator.tsx'
@@ -83,6 +84,7 @@ export function AssessedPage({ organisationId, sessionId, onChoose }: Props) {
           {assessment.organisationName} · {t(assessmentStates.words[assessment.state])}
         </p>
       </header>
+      <OwnSession params={assessed.params} />
       <OwnComments {...assessed} />
       <Standing {...assessed} />
     </div>

@@ -19,6 +19,8 @@ type OfRows = Operation<z.ZodType<Params>, typeof FactQuery, z.ZodType, typeof F
 export interface RowsAt {
   operation: OfRows
   params: Params
+  /** Below a row that has records behind it. */
+  renderRecords?: (gatheringIds: readonly string[], fact: Fact) => ReactNode
 }
 
 interface Props {
@@ -35,7 +37,7 @@ interface Props {
 }
 
 /** `kept`: the number that counted. */
-function Rows({ fact, kept, rows: { operation, params } }: { fact: Fact; kept: number; rows: RowsAt }) {
+function Rows({ fact, kept, rows: { operation, params, renderRecords } }: { fact: Fact; kept: number; rows: RowsAt }) {
   const [t, say] = [useT(), useSay()]
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetching } = usePages(operation, { params, query: { fact, limit: 20 } })
   if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
@@ -45,7 +47,7 @@ function Rows({ fact, kept, rows: { operation, params } }: { fact: Fact; kept: n
       {count !== kept && <p className="wait">{t('schemes.rows.changed', { kept, count })}</p>}
       {count === 0 && <p className="quiet">{t('schemes.rows.none')}</p>}
       <ul className="fact-rows" aria-label={t(factWords[fact])}>
-        {data.items.map(({ organisationName, day, what, lacks }, n) => (
+        {data.items.map(({ organisationName, day, what, lacks, gatheringIds = [] }, n) => (
           // oxlint-disable-next-line react/no-array-index-key -- rows have no ids, and are only added at the end
           <li key={n}>
             <b>{organisationName}</b>
@@ -53,6 +55,7 @@ function Rows({ fact, kept, rows: { operation, params } }: { fact: Fact; kept: n
             <span>
               {lacks && <span className="flag late">{t('schemes.rows.lacks')}</span>} {say(what)}
             </span>
+            {gatheringIds.length > 0 && renderRecords?.(gatheringIds, fact)}
           </li>
         ))}
       </ul>

@@ -28,6 +28,7 @@ const files = [
   'items',
   'catalogue',
   'dues',
+  'sessions',
   'assessments',
   'schemes',
 ]

@@ -67,3 +67,24 @@ comment on column assessments.note.session_id is 'The session.';
 comment on column assessments.note.code is 'The indicator it is about.';
 comment on column assessments.note.text is 'As it was written.';
 comment on column assessments.note.at is 'When it was begun, which is its place in the recording.';
+
+alter table assessments.session add column sample jsonb;
+comment on column assessments.session.sample is 'The gatherings that were drawn to be looked at live, with the seed: Sample in contract/sessions.ts. Drawn once.';
+
+create table assessments.opening (
+  county text not null,
+  session_id uuid not null,
+  id uuid not null,
+  path text collate "C" not null,
+  account_id uuid not null,
+  name text not null,
+  what jsonb not null,
+  at timestamptz not null,
+  primary key (county, session_id, id),
+  foreign key (county, session_id) references assessments.session on delete cascade
+);
+comment on table assessments.opening is 'An expert opened evidence. Its path is that of the unit, which sees who looked at what.';
+comment on column assessments.opening.session_id is 'The session.';
+comment on column assessments.opening.name is 'Of the expert.';
+comment on column assessments.opening.what is 'The rows, the record or the picture, in both languages.';
+comment on column assessments.opening.at is 'When; opening the same again within the same ten minutes is one opening.';

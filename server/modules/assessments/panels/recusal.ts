@@ -6,6 +6,7 @@ import type { BodyOf } from '#contract/operation'
 import type * as contract from '#contract/panels'
 import { type Context, DomainError, insert, type Sentence, type Services, sql, tell, update } from '#platform'
 import { drawReplacement } from '#rules'
+import { putOut } from '#rooms'
 import { panelChanged } from '../life.ts'
 import type { Assessment } from '../read.ts'
 import { drawsOf, newSeed } from './draw.ts'
@@ -32,7 +33,7 @@ export const vacanciesOf = (ctx: Context, { county, id }: Assessment): Promise<V
 
 const seatOf = ({ county, id }: Unit, accountId: string) => sql`county = ${county} and session_id = ${id} and account_id = ${accountId}`
 
-async function vacate(ctx: Context, assessment: Assessment, unit: Unit, leftId: string): Promise<void> {
+async function vacate(ctx: Context, services: Services, assessment: Assessment, unit: Unit, leftId: string): Promise<void> {
   const { county, id: sessionId } = unit
   const [[last], earlier] = await Promise.all([drawsOf(ctx, assessment), vacanciesOf(ctx, assessment)])
   const own = last?.asked.seats[last.panels[(unit.panel ?? 0) - 1]?.experts.indexOf(leftId) ?? -1]
@@ -40,6 +41,7 @@ async function vacate(ctx: Context, assessment: Assessment, unit: Unit, leftId: 
   await ctx.query(sql`update assessments.seat set recused_at = ${ctx.now}, chairs = false where ${seatOf(unit, leftId)}`)
   await ctx.query(insert('assessments.vacancy', { county, sessionId, leftId, path: assessment.path, field, seed: newSeed(), at: ctx.now }))
   await keepChair(ctx, unit)
+  await putOut(ctx, services, sessionId, leftId)
   ctx.happened('assessments.seat.recused', officeOf(assessment), sessionId, { person: null, data: { assessmentId: assessment.id } })
 }
 
@@ -142,6 +144,7 @@ const together = (said: Sentence[]): Sentence => ({ zh: said.map(({ zh }) => zh)
 /** Declared twice, it counts once. @returns what has followed @throws DomainError NOT_FOUND, WRONG_STATE */
 export async function declare(
   ctx: Context,
+  services: Services,
   assessment: Assessment,
   accountId: string,
   unitId: string,
@@ -157,7 +160,7 @@ export async function declare(
   const title = { zh: `${expert.name}回避${unit.unitName}`, en: `${expert.name} stands aside from ${unit.unitName}` }
   const said: Sentence[] = []
   if (sits(unit, accountId)) {
-    await vacate(ctx, assessment, unit, accountId)
+    await vacate(ctx, services, assessment, unit, accountId)
     const scored = await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)
     if (scored !== undefined) said.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
     said.push(...(await fillSeats(ctx, assessment, [unit])))
@@ -200,7 +203,7 @@ export async function answer(
     if (scored === undefined && (isAhead(unit) || unit.state === 'SCORING')) vacated.push(unit)
     else keeps = true
   }
-  for (const unit of vacated) await vacate(ctx, assessment, unit, accountId)
+  for (const unit of vacated) await vacate(ctx, services, assessment, unit, accountId)
   if (!keeps) await services.identity.endPost(ctx, expert.postId)
   ctx.after(() => services.forget(accountId))
   const said = await fillSeats(ctx, assessment, vacated)

@@ -52,7 +52,7 @@ export const panelRoutes = (services: Services): Handled[] => [
     sentences: await answer(ctx, services, await held(ctx, call), call.params.accountId, call.body),
   })),
   handle(contract.putConflict, async (ctx, call) => ({
-    sentences: await declare(ctx, await held(ctx, call), call.params.accountId, call.params.unitId, call.body),
+    sentences: await declare(ctx, services, await held(ctx, call), call.params.accountId, call.params.unitId, call.body),
   })),
   handle(contract.fillSeats, async (ctx, call) => ({ sentences: await fillSeats(ctx, await held(ctx, call)) })),
   handle(contract.putDraw, async (ctx, call) => done(draw(ctx, await held(ctx, call), call.params.drawId, call.body)), solving),
@@ -72,7 +72,9 @@ export const panelRoutes = (services: Services): Handled[] => [
     done(asExpert(ctx, params.assessmentId, (part, assessment) => answer(part, services, assessment, ctx.account.id, body))),
   ),
   handle(contract.declareMyConflict, (ctx, { params, body }) =>
-    done(asExpert(ctx, params.assessmentId, (part, assessment) => declare(part, assessment, ctx.account.id, params.unitId, body))),
+    done(
+      asExpert(ctx, params.assessmentId, (part, assessment) => declare(part, services, assessment, ctx.account.id, params.unitId, body)),
+    ),
   ),
   handle(contract.answerAppointment, (ctx, { params, body }) => done(answerAppointment(ctx, params.sessionId, body))),
 ]

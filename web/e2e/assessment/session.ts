@@ -1,0 +1,124 @@
+/** A session really held: video, agenda, evidence, an interruption, marks given without a line, and the calibration. */
+import type { Page } from 'playwright-core'
+import { expect } from 'vitest'
+import { getOwnSession, getSeatedSession } from '#contract/sessions'
+import type { Person } from '../../../server/test/person.ts'
+import { type At, giveAllMarks } from '../../../server/test/session.ts'
+import { inBothThemes } from '../faces.ts'
+import type { Stage } from '../life/stage.ts'
+
+interface Cast {
+  /** Of the session, the chair first; three at least. The last one's marks stand out. */
+  experts: readonly Person[]
+  secretary: Person
+  office: Person
+  unitId: string
+}
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const sees = (page: Page) =>
+  expect
+    .poll(() => page.evaluate(() => document.querySelector<HTMLVideoElement>('.room-tile:not([data-me]) video')?.videoWidth ?? 0), {
+      timeout: 60_000,
+    })
+    .toBeGreaterThan(0)
+
+/**
+ * From WAITING to SETTLED. The browser needs cameras, and it must be the day of the session and the next one of its chair.
+ * @param meanwhile done while everybody is in the video
+ */
+export async function holdLive(
+  stage: Stage,
+  { experts, secretary, office, unitId }: Cast,
+  params: At,
+  meanwhile?: (desk: Page, phone: Page) => Promise<void>,
+) {
+  const [chair = expect.unreachable('no chair'), ...others] = experts
+  const last = others.pop() ?? expect.unreachable('no panel')
+  const { indicators, unitName } = await chair.call(getSeatedSession, { params })
+  const marked = indicators.filter(({ kind }) => kind === 'RUBRIC')
+  const item = indicators.find(({ formula }) => formula !== undefined) ?? marked[0] ?? expect.unreachable('no indicator')
+  const task = (page: Page, words: string) =>
+    page
+      .getByRole('link', { name: new RegExp(words) })
+      .first()
+      .click()
+
+  const desk = await stage.open(chair, '/console', { size: 'console' })
+  await task(desk, '进入考核会')
+  await press(desk, '开始考核会')
+  await desk.locator('.room').waitFor()
+  const phone = await stage.open(secretary, '/')
+  await stage.task('进入考核视频', phone, async () => {
+    await task(phone, '进入视频')
+    await Promise.all([sees(phone), sees(desk)])
+  })
+  await press(desk, '录像')
+  await press(phone, '同意录我')
+
+  await desk.getByRole('navigation', { name: '议程' }).locator(`[data-code="${item.code}"] button`).click()
+  await phone.getByText(`正在谈：${item.name}`).waitFor()
+  if (item.formula !== undefined) {
+    await desk.getByRole('region', { name: '证据' }).locator('.chip').first().click()
+    await expect
+      .poll(async () => (await secretary.call(getOwnSession, { params: { organisationId: unitId, sessionId: params.sessionId } })).openings)
+      .toHaveLength(1)
+  }
+  await press(desk, '随机抽查')
+  const sample = desk.getByRole('region', { name: '随机抽查' })
+  await sample.getByText(/不再重抽|没有可抽的/).waitFor()
+  if ((await sample.getByText('不再重抽').count()) > 0) {
+    await sample.getByText('看会议记录').first().click()
+    await sample.locator('article').waitFor()
+  }
+  await desk.getByRole('textbox', { name: '记一句' }).fill('书记对道班党员的情况很熟。')
+  await desk.keyboard.press('Enter')
+  await desk.getByRole('listitem').filter({ hasText: '情况很熟' }).waitFor()
+  await inBothThemes(desk, 'session-room')
+  await inBothThemes(phone, 'session-unit')
+  await meanwhile?.(desk, phone)
+
+  await press(desk, '中断')
+  await phone.getByText('暂时中断').waitFor()
+  await press(desk, '继续')
+  await phone.getByText('正在谈').waitFor()
+  await press(desk, '结束考核会')
+  await press(desk, '确定结束')
+  await phone.getByText('考核会已经结束').waitFor()
+
+  await desk.context().setOffline(true)
+  const pad = desk.getByRole('form', { name: '我的评分' })
+  for (const field of await pad.getByRole('textbox').all()) await field.fill('88')
+  await pad.getByText('已存本机').waitFor()
+  await press(desk, '提交评分')
+  await press(desk, '确定提交')
+  await desk.getByText('一联网就自动提交').waitFor()
+  await desk.context().setOffline(false)
+  await desk.getByText('已提交。').waitFor()
+  for (const [n, expert] of others.entries()) await giveAllMarks(expert, params, 8600 + 100 * n)
+
+  const watching = await stage.open(office, `/console/scores?session=${params.sessionId}`, { size: 'console' })
+  await watching.getByText('谁也看不到分数').waitFor()
+  await inBothThemes(watching, 'session-progress')
+
+  const own = await stage.open(last, '/')
+  await task(own, '去评分')
+  const fields = own.getByRole('form', { name: '我的评分' }).getByRole('textbox')
+  await fields.first().waitFor()
+  for (const [n, field] of (await fields.all()).entries()) await field.fill(n === 0 ? '55' : '87')
+  await own.getByText('草稿已存到平台').waitFor()
+  await inBothThemes(own, 'session-pad')
+  await press(own, '提交评分')
+  await press(own, '确定提交')
+  await own.getByText('您这一项与其他专家相差较大').waitFor()
+  await inBothThemes(own, 'session-standing-out')
+  await own.getByLabel('我的评分').fill('84')
+  await own.getByLabel('理由').fill('漏看了下半年的记录。')
+  await press(own, '调整')
+
+  await desk.getByText('从55改为84').waitFor()
+  await inBothThemes(desk, 'session-calibration')
+  await press(desk, '确定评分')
+  await watching.getByRole('row', { name: unitName }).getByText('评分已定').waitFor()
+  return { desk, phone, watching, own }
+}
