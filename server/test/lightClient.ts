@@ -26,41 +26,51 @@ export interface LightClient {
 const grey = Buffer.from('sAUAnQEqoABaAABHCIWFiIWEiAICAnWqAgZ5k+CGqpNdxDqqTXcQ6qk13EOqpNdxDqqTXcQYAP7yiH/V2J8KEE/jebzWrEA=', 'base64')
 const silence = Buffer.from([0xf8, 0xff, 0xfe])
 /** Sound, large and small picture: a frame every so many milliseconds, in so many packets of so many bytes. */
-const shapes = [
+export const shapes = [
   { every: 20, packets: 1, bytes: 80, type: 111, ticks: 48 },
   { every: 1000 / 15, packets: 4, bytes: 1100, type: 96, ticks: 90 },
   { every: 125, packets: 1, bytes: 1100, type: 96, ticks: 90 },
 ] as const
+type Shape = Record<keyof (typeof shapes)[0], number>
+
+/** @returns makes the packets of the frame at so many milliseconds; one of sound ends with when it was made */
+export function framesOf({ packets, bytes, type, ticks }: Shape, ssrc: number): (at: number) => Buffer[] {
+  let sequence = randomInt(0x10000)
+  return (at) =>
+    Array.from({ length: packets }, (_, i) => {
+      const packet = Buffer.alloc(12 + bytes)
+      packet.writeUInt16BE(0x8000 | type | (type === 96 && i === packets - 1 ? 0x80 : 0))
+      packet.writeUInt16BE(sequence++ & 0xffff, 2)
+      packet.writeUInt32BE(Math.round(at * ticks) >>> 0, 4)
+      packet.writeUInt32BE(ssrc, 8)
+      if (type === 111) packet.set(silence, 12)
+      else if (i === 0) packet.set([0x10, ...grey], 12)
+      if (type === 111) packet.writeDoubleBE(performance.now(), packet.length - 8)
+      return packet
+    })
+}
 
 /** @returns sends what is due by now */
-function sender(track: Track, ssrc: number, { every, packets, bytes, type, ticks }: (typeof shapes)[number]): () => void {
-  let [sequence, due] = [randomInt(0x10000), performance.now()]
+function sender(track: Track, ssrc: number, shape: Shape): () => void {
+  const frameAt = framesOf(shape, ssrc)
+  let due = performance.now()
   return () => {
     const now = performance.now()
-    for (due = Math.max(due, now - 500); due <= now && track.isOpen(); due += every)
-      for (let i = 0; i < packets; i++) {
-        const packet = Buffer.alloc(12 + bytes)
-        packet.writeUInt16BE(0x8000 | type | (type === 96 && i === packets - 1 ? 0x80 : 0))
-        packet.writeUInt16BE(sequence++ & 0xffff, 2)
-        packet.writeUInt32BE(Math.round(due * ticks) >>> 0, 4)
-        packet.writeUInt32BE(ssrc, 8)
-        if (type === 111) packet.set(silence, 12)
-        else if (i === 0) packet.set([0x10, ...grey], 12)
-        if (type === 111) packet.writeDoubleBE(now, packet.length - 8)
-        try {
-          track.sendMessageBinary(packet)
-        } catch {
-          // It is being closed.
-        }
-      }
+    try {
+      for (due = Math.max(due, now - 500); due <= now && track.isOpen(); due += shape.every)
+        for (const packet of frameAt(due)) track.sendMessageBinary(packet)
+    } catch {
+      // It is being closed.
+    }
   }
 }
 
 /**
  * Resolves when it is in the room and, if it may, sends.
- * @param url of the house, which listens @throws Error when it is not let in
+ * @param url of the house, which listens @param isSilent it sends sound as a browser does while nobody speaks
+ * @throws Error when it is not let in
  */
-export async function joinLightly(url: string, grant: string): Promise<LightClient> {
+export async function joinLightly(url: string, grant: string, isSilent = false): Promise<LightClient> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/api/video/${grant.split('.')[0]}`)
   const connections: PeerConnection[] = []
   const tracks: Track[] = []
@@ -101,7 +111,7 @@ export async function joinLightly(url: string, grant: string): Promise<LightClie
       media.addSSRC(ssrc, 'light', 'light', String(mid))
       const track = up.addTrack(media)
       tracks.push(track)
-      return sender(track, ssrc, shape)
+      return sender(track, ssrc, isSilent && mid === 0 ? { ...shape, every: 400 } : shape)
     })
     up.onStateChange((state) => state === 'connected' && entered.resolve())
     up.setLocalDescription('offer')
@@ -136,7 +146,7 @@ export async function joinLightly(url: string, grant: string): Promise<LightClie
     if (message.sdp === undefined) return
     if (down === undefined) (down = connect()).onTrack(count)
     down.setRemoteDescription(message.sdp, 'offer')
-    down.setLocalDescription('answer')
+    if (down.signalingState() === 'have-remote-offer') down.setLocalDescription('answer')
   }
 
   socket.on('open', () => client.tell({ type: 'hello', grant }))

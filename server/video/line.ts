@@ -27,12 +27,14 @@ const most = { words: 5, messages: 60 }
 const patience = { silent: 4, flowing: 30, forHello: 10 }
 const mostUnsentBytes = 4 * 2 ** 20
 
-export interface LineParts {
-  /** Lets the page in, or hangs up. */
-  admit(grant: string, page: Page & { isOpen: boolean }): Promise<{ room: Room; seat: Seat } | undefined>
+export interface Admitted {
+  room: Room
+  seat: Seat
+}
+
+interface LineParts {
+  admit(grant: string, page: Page): Promise<Admitted | undefined>
   isFlowing(seat: Seat): boolean
-  /** Once: it was let in, or is gone. */
-  settled(): void
 }
 
 function read(data: Buffer): FromPage | undefined {
@@ -53,7 +55,7 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
       setTimeout(() => socket.terminate(), 2000).unref()
     },
   }
-  let admitted: { room: Room; seat: Seat } | undefined
+  let admitted: Admitted | undefined
   let hasSaidHello = false
   let said = { words: 0, messages: 0 }
   // Counted in beats and not by the clock: when this process stands still, nobody is gone for that.
@@ -76,7 +78,7 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
     hasSaidHello = true
     admitted = await parts.admit(grant, page)
     silent = 0
-    if (admitted !== undefined) parts.settled()
+    if (admitted === undefined) page.hangUp()
   }
 
   socket.on('message', (data: Buffer) => {
@@ -91,9 +93,8 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
   socket.on('close', (code) => {
     clearInterval(beat)
     page.isOpen = false
-    if (admitted === undefined) parts.settled()
     // 1000: by the button. 1001: the page was closed.
-    else if (code === 1000 || code === 1001) admitted.room.leave(admitted.seat, 'left')
+    if (code === 1000 || code === 1001) admitted?.room.leave(admitted.seat, 'left')
     else lose()
   })
 }

@@ -7,6 +7,8 @@ import type { MediaSettings, Order, Report } from './media/orders.ts'
 const program = fileURLToPath(new URL('media/main.ts', import.meta.url))
 /** Without a word for so long, it hangs and is killed. */
 const silentSeconds = 15
+/** Without a seat for so long, it is ended: the native library gives not all memory back. */
+const idleSeconds = 60
 
 export class MediaProcess {
   readonly #settings: MediaSettings
@@ -54,8 +56,11 @@ export class MediaProcess {
     // It reads what strangers send, and is given none of the house's settings.
     const env = { SystemRoot: process.env['SystemRoot'], VIDEO: JSON.stringify(this.#settings) }
     const child = fork(program, { env, execArgv: [], stdio: ['ignore', 'ignore', 'inherit', 'ipc'] })
-    let silent = 0
-    const watch = setInterval(() => ++silent > silentSeconds && child.kill('SIGKILL'), 1000).unref()
+    let [silent, idle] = [0, 0]
+    const watch = setInterval(() => {
+      idle = this.#seats.size === 0 ? idle + 1 : 0
+      if (++silent > silentSeconds || idle > idleSeconds) child.kill('SIGKILL')
+    }, 1000).unref()
     child.on('message', (report: Report) => {
       silent = 0
       if (report.said === 'flowing') this.#flowing = new Set(report.seats)

@@ -16,6 +16,7 @@ const gatherMilliseconds = 30
 
 /** The WebSocket of a page. */
 export interface Page {
+  readonly isOpen: boolean
   tell(message: ToPage): void
   hangUp(): void
 }

@@ -3,6 +3,7 @@ import { fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
+import { get } from 'node:http'
 import { join } from 'node:path'
 import { BufferSource, Input, WEBM } from 'mediabunny'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -67,6 +68,8 @@ test('nobody comes in without a good grant from a page of ours, and until then n
   await expect(joinLightly(url, grant('a'))).rejects.toThrow('closed')
   const foreign = new WebSocket(`${url.replace('http', 'ws')}/api/video/${other.room}`, { origin: 'https://other.example' })
   await expect(once(foreign, 'open')).rejects.toThrow('403')
+  const asking = get(`${url}/health`, { headers: { connection: 'upgrade', upgrade: 'h2c' } })
+  expect(await once(asking, 'response')).toMatchObject([{ statusCode: 200 }])
   await expect(video.open('../files')).rejects.toThrow('a room is named')
   expect(video.pid).toBeUndefined()
 })

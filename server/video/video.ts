@@ -4,15 +4,15 @@ import type { IncomingMessage, Server } from 'node:http'
 import { join } from 'node:path'
 import type { Duplex } from 'node:stream'
 import type { Logger } from 'pino'
-import type { WebSocketServer } from 'ws'
+import type { WebSocket, WebSocketServer } from 'ws'
 import type { Grant, OpenRoom, VideoEngine, VideoEvent } from './engine.ts'
-import { readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
-import { type LineParts, serveLine } from './line.ts'
+import { type Granted, readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
+import { type Admitted, serveLine } from './line.ts'
 import type { MediaSettings } from './media/orders.ts'
 import { MediaProcess } from './mediaProcess.ts'
 import { OrderBook } from './orderBook.ts'
 import { Owed, touchMilliseconds } from './owed.ts'
-import { Room } from './room.ts'
+import { type Page, Room } from './room.ts'
 
 export interface VideoSettings extends MediaSettings {
   relay?: Relay | undefined
@@ -42,7 +42,7 @@ interface Call {
 }
 
 const mostMessageBytes = 6000
-/** Sockets that have shown no grant yet. */
+/** Sockets that have shown no grant yet; beyond, the oldest makes room, so that idle ones keep nobody out. */
 const mostUnknown = 1000
 
 export class Video implements VideoEngine {
@@ -54,7 +54,7 @@ export class Video implements VideoEngine {
   /** Those that this process serves. */
   readonly #rooms = new Map<string, Room>()
   #sockets: Promise<WebSocketServer> | undefined
-  #unknown = 0
+  readonly #unknown = new Set<WebSocket>()
   #timer: NodeJS.Timeout | undefined
   #hasStopped = false
 
@@ -144,48 +144,49 @@ export class Video implements VideoEngine {
 
   /** Answers pages at `/api/video/<room>`, and tells what a process before it still owes. @param isOurs is this the origin of a page of ours? */
   serve(server: Server, isOurs: (origin: string, host: string) => boolean): void {
+    const roomOf = ({ url = '' }: IncomingMessage) => /^\/api\/video\/([\w-]{1,64})$/.exec(url)?.[1]
+    // Some programs ask with every request for HTTP/2: those stay ordinary requests.
+    Object.assign(server, { shouldUpgradeCallback: (request: IncomingMessage) => roomOf(request) !== undefined })
     server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       socket.on('error', () => {})
-      const room = /^\/api\/video\/([\w-]{1,64})$/.exec(request.url ?? '')?.[1]
-      const { origin, host = '' } = request.headers
-      const refuse = (status: string) =>
-        void socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`, () => socket.destroy())
-      if (room === undefined) return refuse('404 Not Found')
-      if (origin !== undefined && !isOurs(origin, host)) return refuse('403 Forbidden')
-      if (this.#unknown >= mostUnknown || this.#hasStopped) return refuse('503 Service Unavailable')
+      const [room, { origin, host = '' }] = [roomOf(request), request.headers]
+      if (room === undefined || this.#hasStopped || (origin !== undefined && !isOurs(origin, host)))
+        return void socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n', () => socket.destroy())
       this.#sockets ??= import('ws').then(({ WebSocketServer: Sockets }) => new Sockets({ noServer: true, maxPayload: 128 * 1024 }))
       this.#sockets
-        .then((sockets) => sockets.handleUpgrade(request, socket, head, (line) => serveLine(line, this.#partsOf(room))))
+        .then((sockets) => sockets.handleUpgrade(request, socket, head, (line) => this.#answer(line, room)))
         .catch(this.#complain)
     })
     this.#timer ??= setInterval(() => this.keep().catch(this.#complain), touchMilliseconds).unref()
   }
 
-  #partsOf(id: string): LineParts {
-    const { sign, log, settings } = this.#options
-    this.#unknown += 1
-    const admit: LineParts['admit'] = async (grant, page) => {
-      const granted = readGrant(sign, grant)
-      if (granted?.room !== id) return undefined
-      await this.#options.intercom?.listen(this.#overhear).catch(this.#complain)
-      const ordered = await this.#book.read(id)
-      if (!page.isOpen || this.#hasStopped) return undefined
-      const room = this.#rooms.get(id) ?? new Room(id, { media: this.#media, owed: this.#owed, relay: settings?.relay, log })
-      this.#rooms.set(id, room)
-      const seat = ordered === undefined ? 'closed' : room.enter(granted, page, ordered)
-      if (typeof seat !== 'string') return { room, seat }
-      page.tell({ type: 'end', why: seat })
-      return undefined
-    }
-    return {
-      async admit(grant, page) {
-        const admitted = await admit(grant, page).catch((error: unknown) => void log.error({ error }, 'nobody can come into a video room'))
-        if (admitted === undefined) page.hangUp()
-        return admitted
-      },
+  #answer(socket: WebSocket, room: string): void {
+    const [oldest] = this.#unknown.add(socket)
+    if (oldest !== undefined && this.#unknown.size > mostUnknown && this.#unknown.delete(oldest)) oldest.terminate()
+    socket.on('close', () => this.#unknown.delete(socket))
+    serveLine(socket, {
       isFlowing: (seat) => this.#media.isFlowing(seat.stay.id),
-      settled: () => void (this.#unknown -= 1),
-    }
+      admit: async (grant, page) => {
+        const granted = readGrant(this.#options.sign, grant)
+        if (granted?.room !== room) return undefined
+        this.#unknown.delete(socket)
+        return this.#admit(granted, page).catch((error: unknown) => void this.#complain(error))
+      },
+    })
+  }
+
+  async #admit(granted: Granted, page: Page): Promise<Admitted | undefined> {
+    const { intercom, log, settings } = this.#options
+    await intercom?.listen(this.#overhear).catch(this.#complain)
+    const ordered = await this.#book.read(granted.room)
+    if (!page.isOpen || this.#hasStopped) return undefined
+    const room =
+      this.#rooms.get(granted.room) ?? new Room(granted.room, { media: this.#media, owed: this.#owed, relay: settings?.relay, log })
+    this.#rooms.set(granted.room, room)
+    const seat = ordered === undefined ? 'closed' : room.enter(granted, page, ordered)
+    if (typeof seat !== 'string') return { room, seat }
+    page.tell({ type: 'end', why: seat })
+    return undefined
   }
 
   /** Done every few seconds: what is owed is told, and what the intercom may have lost is read from the book. */

@@ -3,10 +3,11 @@ import { randomInt } from 'node:crypto'
 import { Audio, Video } from 'node-datachannel'
 import type { Peer } from './peer.ts'
 import { askedAgain, partsOf, rtcp, types } from './rtcp.ts'
+import { withoutCandidates } from './sdp.ts'
 import type { Packet, Stream, Taker } from './up.ts'
 
-/** What one outlet sends again in a second; a page that asks for more gets no more. */
-const mostAgain = 100
+/** Packets that an outlet sends again in a second, and the same one how often. A page asks without pause: on a full line that would keep it full. */
+const again = { sound: 20, picture: 100, milliseconds: 50 }
 
 /** Sound or picture of a slot. Whatever stream feeds it, the page sees one whose numbers and times run on. */
 class Outlet implements Taker {
@@ -20,7 +21,8 @@ class Outlet implements Taker {
   #from: { index: number; sequence: number; time: number; pictureId: number } | undefined
   #last = { index: 0, sequence: randomInt(0x4000), time: 0, pictureId: 0, at: 0 }
   #sent = { packets: 0, bytes: 0 }
-  #again = { second: 0, packets: 0 }
+  /** When each was last sent again, in this second. */
+  #again = { second: 0, packets: 0, at: new Map<number, number>() }
 
   constructor(peer: Peer, slot: number, isSound: boolean) {
     this.mid = `${isSound ? 'a' : 'v'}${slot}`
@@ -87,14 +89,18 @@ class Outlet implements Taker {
     for (const { type, count, part } of partsOf(compound)) {
       if (part.readUInt32BE(8) !== this.#ssrc || count !== 1) continue
       if (type === types.payload) this.#stream?.askKeyFrame()
-      if (type !== types.transport) continue
-      const second = Math.floor(performance.now() / 1000)
-      if (second !== this.#again.second) this.#again = { second, packets: 0 }
-      for (const sequence of askedAgain(part)) {
-        const packet = this.#stream?.find(this.#last.index - ((this.#last.sequence - sequence) & 0xffff))
-        if (packet !== undefined && this.#again.packets++ < mostAgain) this.#pass(packet)
-      }
+      if (type === types.transport) for (const sequence of askedAgain(part)) this.#sendAgain(sequence)
     }
+  }
+
+  #sendAgain(sequence: number): void {
+    const now = performance.now()
+    if (Math.floor(now / 1000) !== this.#again.second) this.#again = { second: Math.floor(now / 1000), packets: 0, at: new Map() }
+    const packet = this.#stream?.find(this.#last.index - ((this.#last.sequence - sequence) & 0xffff))
+    if (packet === undefined || now - (this.#again.at.get(sequence) ?? -Infinity) < again.milliseconds) return
+    if (this.#again.packets++ >= (this.#isSound ? again.sound : again.picture)) return
+    this.#again.at.set(sequence, now)
+    this.#pass(packet)
   }
 }
 
@@ -110,6 +116,7 @@ export class Down {
   readonly #slots: { seat: string | undefined; sound: Outlet; picture: Outlet }[] = []
   #wanted: Fed[] = []
   #awaitsAnswer = false
+  #offers = 0
 
   constructor(peer: Peer, tell: (what: { sdp?: string; mids: Record<string, string> }) => void) {
     this.peer = peer
@@ -122,9 +129,12 @@ export class Down {
     const grows = wanted.length > this.#slots.length
     for (let slot = this.#slots.length; slot < wanted.length; slot++)
       this.#slots.push({ seat: undefined, sound: new Outlet(this.peer, slot, true), picture: new Outlet(this.peer, slot, false) })
-    this.#awaitsAnswer = grows
     const mids = this.#seat(wanted)
-    this.#tell(grows ? { sdp: await this.peer.describe('offer'), mids } : { mids })
+    if (!grows && this.#offers !== 1) return this.#tell({ mids })
+    this.#awaitsAnswer = true
+    const sdp = await this.peer.describe('offer')
+    // Only the second says where to call. A page that called while its first answer was being read would be refused, one in some hundred.
+    this.#tell({ sdp: ++this.#offers === 1 ? withoutCandidates(sdp) : sdp, mids })
   }
 
   answer(sdp: string): Promise<void> {

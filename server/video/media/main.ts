@@ -7,7 +7,7 @@ import { Tape } from './tape.ts'
 const end = () => process.kill(process.pid, 'SIGKILL')
 process.on('disconnect', end)
 process.on('uncaughtException', (error) => {
-  console.error(error)
+  console.error(`视频进程结束 / the media process ends: ${error.message}`)
   end()
 })
 // Ctrl-C reaches every process of the terminal; the web process ends this one when the recordings are written.

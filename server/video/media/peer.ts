@@ -51,6 +51,8 @@ export class Peer {
   }
 
   async describe(type: 'offer' | 'answer'): Promise<string> {
+    // The library takes a description for a closed connection without a word, and ends the whole process at the next step.
+    if (this.#connection.signalingState() !== (type === 'offer' ? 'stable' : 'have-remote-offer')) throw new Error('the connection ended')
     this.#connection.setLocalDescription(type)
     await this.#gathered
     return withAddress(this.#connection.localDescription()?.sdp ?? '', this.#address)

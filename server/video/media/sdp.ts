@@ -20,8 +20,9 @@ export function withSturdySound(sdp: string): string {
     .join('')
 }
 
-export function payloadTypeOf(section: string, codec: 'opus' | 'VP8'): number | undefined {
-  const found = new RegExp(`^a=rtpmap:(\\d+) ${codec}/`, 'im').exec(section)
+/** Only a number that can be one: the native library ends the process over others. */
+function payloadTypeOf(section: string, codec: 'opus' | 'VP8'): number | undefined {
+  const found = new RegExp(`^a=rtpmap:(9[6-9]|1[01]\\d|12[0-7]) ${codec}/`, 'im').exec(section)
   return found === null ? undefined : Number(found[1])
 }
 

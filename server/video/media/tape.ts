@@ -17,6 +17,15 @@ export interface Entry {
   packet: Buffer
 }
 
+export function bytesOf({ kind, at, packet }: Entry): Buffer {
+  const bytes = Buffer.allocUnsafe(head + packet.length)
+  bytes.writeUInt8(entryKinds.indexOf(kind))
+  bytes.writeUInt32BE(Math.round(at), 1)
+  bytes.writeUInt16BE(packet.length, 5)
+  packet.copy(bytes, head)
+  return bytes
+}
+
 export class Tape {
   readonly #file: WriteStream
   readonly #began = performance.now()
@@ -39,12 +48,7 @@ export class Tape {
     if (this.#hasEnded) return
     const now = performance.now()
     if (kind === 'large' && readVp8(payloadOf(packet)).beginsKeyFrame) this.#keyFrameAt = now
-    const entry = Buffer.allocUnsafe(head + packet.length)
-    entry.writeUInt8(entryKinds.indexOf(kind))
-    entry.writeUInt32BE(Math.round(now - this.#began), 1)
-    entry.writeUInt16BE(packet.length, 5)
-    packet.copy(entry, head)
-    this.#waiting.push(entry)
+    this.#waiting.push(bytesOf({ kind, at: now - this.#began, packet }))
   }
 
   #write(): void {

@@ -146,7 +146,7 @@ export class Up {
     const media = isSound ? new Audio(mid, 'RecvOnly') : new Video(mid, 'RecvOnly')
     if ('addOpusCodec' in media) media.addOpusCodec(type)
     else media.addVP8Codec(type)
-    const extension = Number(/^a=extmap:(\d+) \S+transport-wide-cc-extensions-01/m.exec(text)?.[1] ?? 0)
+    const extension = Number(/^a=extmap:([1-9]|1[0-4]) \S+transport-wide-cc-extensions-01/m.exec(text)?.[1] ?? 0)
     if (extension > 0)
       for (const line of [`a=extmap:${extension} ${arrivalsExtension}`, `a=rtcp-fb:${type} transport-cc`]) media.parseSdpLine(line)
     const send = this.peer.add(media, (packet) => {

@@ -58,21 +58,22 @@ async function statsOf(stream: MediaStream | undefined): Promise<Partial<RTCInbo
   return found
 }
 
+const penOf = (width: number, height: number) =>
+  Object.assign(document.createElement('canvas'), { width, height }).getContext('2d') as CanvasRenderingContext2D
+
 const bare = {
   room,
   messages,
   camera,
-  /** Shows a canvas of 800 × 600 that is drawn once, or again and again. */
-  draw(paint: (pen: CanvasRenderingContext2D) => void, every?: number): Promise<void> {
-    const canvas = Object.assign(document.createElement('canvas'), { width: 800, height: 600 })
-    const pen = canvas.getContext('2d') as CanvasRenderingContext2D
-    paint(pen)
-    if (every !== undefined) setInterval(() => paint(pen), every)
-    return room.setPicture(drawing(canvas))
+  /** Shows a canvas that is drawn once. */
+  draw(colour: string): Promise<void> {
+    const pen = Object.assign(penOf(800, 600), { fillStyle: colour })
+    pen.fillRect(0, 0, 800, 600)
+    return room.setPicture(drawing(pen.canvas))
   },
   /** Red, green and blue in the middle of somebody's picture. */
   colourOf(key: string): number[] {
-    const pen = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D
+    const pen = penOf(100, 100)
     pen.drawImage(elements.get(`${key} video`) as HTMLVideoElement, 0, 0, 100, 100)
     return [...pen.getImageData(50, 50, 1, 1).data].slice(0, 3)
   },
@@ -93,17 +94,30 @@ const bare = {
     })
     return Object.fromEntries(await Promise.all(all))
   },
-  /** Milliseconds from the camera of somebody on this machine to the screen here, for the next frames. */
-  delaysOf(key: string, frames: number): Promise<number[]> {
-    const video = elements.get(`${key} video`) as HTMLVideoElement
+  /** In place of the camera: the machine's clock, as 16 bars. */
+  showClock(): Promise<void> {
+    const pen = penOf(640, 360)
+    setInterval(() => {
+      const now = Date.now()
+      for (let bit = 0; bit < 16; bit++)
+        Object.assign(pen, { fillStyle: (now >> bit) & 1 ? '#fff' : '#000' }).fillRect(40 * bit, 0, 40, 360)
+    }, 1000 / 15)
+    return room.setPicture({ shows: 'camera', open: async () => pen.canvas.captureStream().getTracks()[0] as MediaStreamTrack })
+  },
+  /** By how many milliseconds the clock that somebody shows is behind on the screen here, in the next frames. */
+  async delaysOf(key: string, frames: number): Promise<number[]> {
+    const [video, pen] = [elements.get(`${key} video`) as HTMLVideoElement, penOf(160, 1)]
     const delays: number[] = []
-    return new Promise((done) => {
-      const note: VideoFrameRequestCallback = (_now, { captureTime, expectedDisplayTime }) => {
-        if (delays.push(expectedDisplayTime - (captureTime ?? NaN)) < frames) video.requestVideoFrameCallback(note)
-        else done(delays)
-      }
-      video.requestVideoFrameCallback(note)
-    })
+    while (delays.length < frames) {
+      await new Promise((done) => video.requestVideoFrameCallback(done))
+      pen.drawImage(video, 0, 0, 160, 1)
+      const { data } = pen.getImageData(0, 0, 160, 1)
+      const shown = Array.from({ length: 16 }, (_, bit) => ((data[40 * bit + 20] ?? 0) > 127 ? 2 ** bit : 0)).reduce(
+        (sum, one) => sum + one,
+      )
+      delays.push((Date.now() - shown) & 0xffff)
+    }
+    return delays
   },
   /** Plays the last second of a recording. */
   async play(path: string) {

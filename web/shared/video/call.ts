@@ -3,8 +3,10 @@ import type { Ending, FromPage, Line, Participant, ToPage } from '#contract/vide
 import type { Own } from './own.ts'
 
 /** Bits a second at most. The browser sends less when the line carries less, and gives the sound its share first. */
-const most = { sound: 32_000, camera: 500_000, detail: 900_000, small: 70_000 }
+const most = { sound: 24_000, camera: 500_000, detail: 900_000, small: 70_000 }
 const smallEdge = 240
+/** Of the sound that comes down. */
+const mostLost = 0.08
 /** Seconds: without a word of the server; until the first packets must pass; for which they may stay away. */
 const patience = { silent: 10, connecting: 15, disconnected: 4 }
 
@@ -31,7 +33,7 @@ export class Call {
   #turn = Promise.resolve()
   #silent = 0
   readonly #troubled = new Map<RTCPeerConnection, number>()
-  #heard = { received: 0, lost: 0 }
+  #came = { sound: 0, lost: 0, pieces: 0, frames: 0 }
   #hasEnded = false
 
   constructor(grant: string, parts: CallParts) {
@@ -156,24 +158,30 @@ export class Call {
     }
   }
 
-  /**
-   * `bitsUp`: what the browser believes the line carries, while a picture tries it. `lostDown`: the share of sound since the last call that did not
-   * come even when asked for again.
-   */
-  async measure(): Promise<{ bitsUp: number; lostDown: number }> {
-    const tries = this.#up?.getSenders().some(({ track }) => track?.kind === 'video') === true
-    const [up, down] = await Promise.all([tries ? this.#up?.getStats() : undefined, this.#down?.getStats()])
-    let bitsUp = Infinity
-    up?.forEach((stats: RTCIceCandidatePairStats) => (bitsUp = Math.min(bitsUp, stats.availableOutgoingBitrate ?? Infinity)))
-    const heard = { received: 0, lost: 0 }
-    down?.forEach((stats: RTCInboundRtpStreamStats) => {
-      if (stats.type !== 'inbound-rtp' || stats.kind !== 'audio') return
-      heard.received += stats.packetsReceived ?? 0
-      heard.lost += stats.packetsLost ?? 0
+  /** Bits a second that the browser believes the line carries up; endless while no picture tries it. */
+  async bitsUp(): Promise<number> {
+    let bits = Infinity
+    if (this.#up?.getSenders().some(({ track }) => track?.kind === 'video') !== true) return bits
+    const all = await this.#up.getStats()
+    all.forEach((stats: RTCIceCandidatePairStats) => (bits = Math.min(bits, stats.availableOutgoingBitrate ?? Infinity)))
+    return bits
+  }
+
+  /** Since it was last asked: sound did not come even when asked for again, or of the pictures came only pieces, or nothing while sound was lost. */
+  async isChokedDown(): Promise<boolean> {
+    const [before, now] = [this.#came, { sound: 0, lost: 0, pieces: 0, frames: 0 }]
+    const all = await this.#down?.getStats()
+    all?.forEach(({ type, kind, packetsReceived = 0, packetsLost = 0, framesDecoded = 0 }: RTCInboundRtpStreamStats) => {
+      if (type !== 'inbound-rtp') return
+      now[kind === 'audio' ? 'sound' : 'pieces'] += packetsReceived
+      now.lost += kind === 'audio' ? packetsLost : 0
+      now.frames += framesDecoded
     })
-    const [received, lost] = [heard.received - this.#heard.received, heard.lost - this.#heard.lost]
-    this.#heard = heard
-    return { bitsUp, lostDown: lost > 2 ? lost / (Math.max(0, received) + lost) : 0 }
+    this.#came = now
+    const lost = now.lost - before.lost
+    const isAwaited = this.participants?.some(({ key }) => this.trackOf(key, 'video') !== undefined) === true
+    const isPictureStuck = now.frames === before.frames && (now.pieces > before.pieces || (isAwaited && lost > 0))
+    return isPictureStuck || lost > Math.max(2, mostLost * (now.sound - before.sound))
   }
 
   #end(why: Ending | undefined): void {

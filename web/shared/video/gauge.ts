@@ -2,8 +2,8 @@
 import type { Line } from '#contract/video'
 
 const steps: readonly Line[] = ['good', 'poor', 'sound']
-/** Seconds in a row that must be bad, and those after a step in which nothing is judged. */
-const [badSeconds, settlingSeconds] = [3, 3]
+/** Seconds that must be bad, a good one taking back half of one; and those after a step in which nothing is judged. */
+const [badSeconds, settlingSeconds] = [3, 2]
 /** Before more is tried; twice as long after each try that failed. */
 const calmSeconds = { first: 10, longest: 120 }
 
@@ -26,7 +26,7 @@ export class Gauge {
     this.#sinceStep += 1
     if (this.#sinceStep > calmSeconds.longest) this.#wait = calmSeconds.first
     if (this.#sinceStep <= settlingSeconds) return
-    this.#bad = isBad ? this.#bad + 1 : 0
+    this.#bad = isBad ? this.#bad + 1 : Math.max(0, this.#bad - 0.5)
     // With sound alone there is nothing more to give up, and nothing to learn but by trying.
     this.#calm = isBad && this.line !== 'sound' ? 0 : this.#calm + 1
     if (this.#bad >= badSeconds && this.line !== 'sound') this.#move(1)

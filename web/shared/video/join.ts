@@ -9,8 +9,7 @@ import { Own } from './own.ts'
 const pauseMilliseconds = { first: 200, longest: 3000 }
 const grantMilliseconds = 15_000
 /** Bits a second up below which the line is poor, and below which the picture takes from the sound. */
-const leastUp = { good: 150_000, poor: 70_000 }
-const mostLostDown = 0.08
+const leastUp = { good: 150_000, poor: 90_000 }
 
 /** Comes into a room and stays there. */
 export function joinRoom(options: JoinOptions): Connection {
@@ -115,11 +114,11 @@ export function joinRoom(options: JoinOptions): Connection {
     call?.watch()
     if (call?.isConnected !== true) return
     failures = 0
-    const { bitsUp, lostDown } = await call.measure()
+    const [bitsUp, isChoked] = await Promise.all([call.bitsUp(), call.isChokedDown()])
     const before = [up.line, down.line].join()
-    // Nothing is given up for a poor line up but by the browser itself, so it is called good again only when it is.
+    // Between the two a poor line up stays so: the browser makes the picture fit.
     if (up.line !== 'poor' || bitsUp < leastUp.poor || bitsUp >= leastUp.good) up.note(bitsUp < leastUp.good)
-    down.note(lostDown > mostLostDown)
+    down.note(isChoked)
     if (before === [up.line, down.line].join()) return
     call?.sendOwn()
     changed()

@@ -1,0 +1,177 @@
+/**
+ * `npm run bench:rooms`: what video rooms cost, how late they are, and what a bad line leaves of them. Prints Markdown, in under three minutes.
+ * `-- load`, `-- lines`, `-- hour`: a part of it. `ENGINE=janus`: the same on Janus.
+ */
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { appendFile, mkdtemp, rm, stat } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { Worker } from 'node:worker_threads'
+import { framesOf, joinLightly, type LightClient, shapes } from '../server/test/lightClient.ts'
+import { bytesOf } from '../server/video/media/tape.ts'
+import { type Bare, cameSince, countedBy, openBare } from '../web/e2e/video/bare.ts'
+import { type Conditions, Relay } from '../web/e2e/video/relay.ts'
+import { processorOf } from './meter.ts'
+import { load, machine, milliseconds, number, table } from './table.ts'
+
+/** Packets a second of one stream: a voice and a picture of 360p. */
+const stream = 110
+const loadSeconds = 4
+const lineSeconds = 8
+
+const percentile = (values: readonly number[], share: number) =>
+  values.toSorted((a, b) => a - b)[Math.floor(share * (values.length - 1))] ?? NaN
+const percent = (share: number) => `${(100 * share).toFixed(1)} %`
+const sum = (values: readonly number[]) => values.reduce((all, one) => all + one, 0)
+
+interface Crowd {
+  rooms: number
+  people: number
+  /** Of the people; default: all, without a pause. */
+  speaking?: number
+  watching?: number
+}
+
+async function carry(bare: Bare, what: string, { rooms, people, speaking = people, watching = 0 }: Crowd): Promise<string[]> {
+  const ids = Array.from({ length: rooms }, () => randomUUID())
+  const clients: LightClient[] = []
+  for (const room of ids) {
+    await bare.video.open(room)
+    const enter = (n: number) =>
+      joinLightly(bare.url, bare.video.grant({ room, person: `p${n}`, name: '', mayPublish: n < people }), n >= speaking)
+    clients.push(...(await Promise.all(Array.from({ length: people + watching }, (_, n) => enter(n)))))
+  }
+  const pairs = rooms * people * (people - 1 + watching)
+  const flowing = () => sum(clients.map(({ received }) => [...received.values()].filter(({ picture }) => picture > 0).length))
+  for (let waited = 0; flowing() < pairs && waited < 80; waited++) await pause(100)
+  await pause(1000)
+  const pid = bare.janus?.pid() ?? bare.video.pid ?? 0
+  const read = () => ({
+    at: performance.now(),
+    processor: processorOf(pid),
+    packets: sum(clients.flatMap(({ received }) => [...received.values()].map(({ sound, picture }) => sound + picture))),
+  })
+  const before = read()
+  await pause(1000 * loadSeconds)
+  const after = read()
+  const [packets, processor, time] = [after.packets - before.packets, after.processor - before.processor, after.at - before.at]
+  const delays = clients.flatMap((client) => client.delays.filter(Number.isFinite))
+  const kilobytes = Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1])
+  const row = [
+    what,
+    `${flowing()} of ${pairs}`,
+    number((1000 * packets) / time),
+    (processor / time).toFixed(2),
+    `${((1000 * processor) / packets).toFixed(1)} µs`,
+    number((1000 * packets) / processor / stream),
+    `${milliseconds(percentile(delays, 0.5))}, ${milliseconds(percentile(delays, 0.99))}`,
+    `${number(kilobytes / 1024)} MB`,
+    load(),
+  ]
+  await Promise.all(ids.map((room) => bare.video.close(room)))
+  await Promise.all(clients.map(({ ended }) => ended))
+  return row
+}
+
+async function measureLoad(bare: Bare): Promise<void> {
+  const rows = [
+    await carry(bare, 'a room of 5', { rooms: 1, people: 5 }),
+    await carry(bare, 'a room of 12, all speaking', { rooms: 1, people: 12 }),
+    await carry(bare, 'a room of 30, 3 speaking', { rooms: 1, people: 30, speaking: 3 }),
+    await carry(bare, 'a room of 4, 60 watching', { rooms: 1, people: 4, watching: 60 }),
+    await carry(bare, '6 rooms of 5', { rooms: 6, people: 5 }),
+    await carry(bare, '16 rooms of 5', { rooms: 16, people: 5 }),
+  ]
+  const head = ['who', 'pairs', 'packets a second', 'cores', 'a packet', 'streams a core', 'delay p50, p99', 'memory', 'load average']
+  console.log(`\n${table(head, rows)}`)
+}
+
+/** `a` is on the bad line, `b` on a good one. */
+async function measureLines(bare: Bare): Promise<void> {
+  const [room, relay] = [randomUUID(), new Relay()]
+  await bare.video.open(room)
+  await bare.video.record(room, ['a'])
+  const device = await bare.device()
+  const [a, b] = await Promise.all([bare.enter(device, room, 'a', { relay }), bare.enter(device, room, 'b')])
+  while (((await countedBy(b))['a']?.frames ?? 0) < 30) await pause(200)
+  const rows: string[][] = []
+
+  async function over(what: string, conditions: Conditions, settlingSeconds: number): Promise<void> {
+    relay.conditions = { delay: 20, ...conditions }
+    await pause(1000 * settlingSeconds)
+    const [ofB, ofA] = await Promise.all([countedBy(b), countedBy(a)])
+    await pause(1000 * lineSeconds)
+    const came = await Promise.all([cameSince(b, 'a', ofB), cameSince(a, 'b', ofA)])
+    const cells = came.flatMap(({ concealed, samples, frames, width }) => [
+      percent(concealed / samples),
+      frames <= 0 ? 'none' : `${number(frames / lineSeconds)} fps, ${width} wide`,
+    ])
+    rows.push([what, ...cells, await a.evaluate(() => window.bare.room.view().line), load()])
+  }
+
+  await over('good', {}, 1)
+  await over('300 kbit/s up', { up: 300_000 }, 4)
+  await over('5 % loss', { loss: 0.05 }, 2)
+  await over('20 % loss', { loss: 0.2 }, 2)
+  await over('90 kbit/s both ways', { up: 90_000, down: 90_000 }, 10)
+  console.log(
+    `\n${table(['line', 'up: sound made up', 'up: picture', 'down: sound made up', 'down: picture', 'the page says', 'load average'], rows)}`,
+  )
+
+  const endedAt = performance.now()
+  const told = bare.events.length
+  await bare.video.close(room)
+  const part = () => bare.events.slice(told).find((event) => event.type === 'recorded')
+  while (part() === undefined) await pause(10)
+  const ready = performance.now() - endedAt
+  const { seconds } = await b.evaluate((name) => window.bare.play(name), basename(part()?.path ?? ''))
+  console.log(`\nFrom “end” to a recording of ${number(seconds)} s that plays: ${milliseconds(ready)}.`)
+  await Promise.all([a.close(), b.close()])
+  relay.close()
+
+  await bare.video.open(room)
+  const [shows, sees] = await Promise.all([bare.enter(device, room, 'c'), bare.enter(device, room, 'd', { watches: true })])
+  await shows.evaluate(() => window.bare.showClock())
+  while (((await countedBy(sees))['c']?.frames ?? 0) < 30) await pause(200)
+  const delays = await sees.evaluate(() => window.bare.delaysOf('c', 60))
+  console.log(
+    `From glass to glass, without a line between: p50 ${milliseconds(percentile(delays, 0.5))}, p95 ${milliseconds(percentile(delays, 0.95))}.`,
+  )
+  await device.close()
+}
+
+async function measureHour(): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), 'yigongli-hour-'))
+  const [tape, path] = [join(folder, 'tape'), join(folder, 'webm')]
+  const [sound, large] = [framesOf(shapes[0], 1), framesOf(shapes[1], 2)]
+  for (let minute = 0; minute < 60; minute++) {
+    const entries: Buffer[] = []
+    for (let at = minute * 60_000; at < (minute + 1) * 60_000; at += 20) {
+      entries.push(...sound(at).map((packet) => bytesOf({ kind: 'sound', at, packet })))
+      if (at % 200 < 60) entries.push(...large(at).map((packet) => bytesOf({ kind: 'large', at, packet })))
+      if (at % 500 === 0) entries.push(bytesOf({ kind: 'time', at, packet: Buffer.alloc(0) }))
+    }
+    await appendFile(tape, Buffer.concat(entries))
+  }
+  const began = performance.now()
+  await once(new Worker(new URL('../server/video/media/webm.ts', import.meta.url), { workerData: { tape, path } }), 'message')
+  const seconds = ((performance.now() - began) / 1000).toFixed(1)
+  console.log(`\nAn hour of one person, ${number((await stat(path)).size / 1e6)} MB, is written in ${seconds} s.`)
+  await rm(folder, { recursive: true })
+}
+
+const isAsked = (part: string) => (process.argv[2] ?? part) === part
+console.log(`${machine()}; ${process.env['ENGINE'] ?? 'built-in'} engine`)
+const bare = await openBare()
+try {
+  if (isAsked('lines')) await measureLines(bare)
+  if (isAsked('load')) await measureLoad(bare)
+  if (isAsked('hour')) await measureHour()
+} finally {
+  await bare.close()
+}
+// The threads of the light clients would keep it.
+process.exit()
