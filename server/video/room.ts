@@ -62,7 +62,7 @@ export class Room {
   /** By person, in the order in which they came. */
   readonly #seats = new Map<string, Seat>()
   #recorded: readonly string[] = []
-  #timer: NodeJS.Timeout | undefined
+  #willArrange = false
 
   constructor(id: string, parts: RoomParts) {
     this.#id = id
@@ -193,13 +193,12 @@ export class Room {
   }
 
   #changed(): void {
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined
-      this.#arrange()
-    }, gatherMilliseconds)
+    if (!this.#willArrange) setTimeout(() => this.#arrange(), gatherMilliseconds)
+    this.#willArrange = true
   }
 
   #arrange(): void {
+    this.#willArrange = false
     const seats = [...this.#seats.values()]
     const all = seats.map((seat) => {
       const { person: key, name, mayPublish } = seat.granted

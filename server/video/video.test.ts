@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { BufferSource, Input, WEBM } from 'mediabunny'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
+import type { FromPage } from '#contract/video'
 import { type OpenTestHouse, openTestHouse } from '#house'
 import { clockAhead, setClock } from '#platform'
 import { joinLightly } from '../test/lightClient.ts'
@@ -82,7 +83,7 @@ test('packets and words reach the others in the room; who only watches sends wor
   await expect.poll(() => [a, b, w].map(heardBy)).toEqual([['b'], ['a'], ['a', 'b']])
 
   w.tell({ type: 'say', data: 'x'.repeat(2001) })
-  for (let n = 0; n < 20; n++) w.tell({ type: 'say', data: n, ...{ from: 'b' } })
+  for (let n = 0; n < 20; n++) w.tell({ type: 'say', data: n, from: 'b' } as FromPage)
   w.tell({ type: 'self', isMuted: false, shows: 'camera', signs: { hand: true } })
   await expect
     .poll(() => a.participants.find(({ key }) => key === 'w'))

@@ -135,7 +135,9 @@ export class Video implements VideoEngine {
     this.#rooms.get(id)?.follow(ordered)
   }
 
-  readonly #complain = (error: unknown): void => this.#options.log.error({ error }, 'video rooms are not kept as they should be')
+  readonly #complain = (error: unknown): undefined => {
+    this.#options.log.error({ error }, 'video rooms are not kept as they should be')
+  }
 
   readonly #overhear = (text: string): void => {
     const call = JSON.parse(text) as Call
@@ -170,7 +172,7 @@ export class Video implements VideoEngine {
         const granted = readGrant(this.#options.sign, grant)
         if (granted?.room !== room) return undefined
         this.#unknown.delete(socket)
-        return this.#admit(granted, page).catch((error: unknown) => void this.#complain(error))
+        return this.#admit(granted, page).catch(this.#complain)
       },
     })
   }

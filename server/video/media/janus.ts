@@ -48,12 +48,12 @@ async function openSession(url: string, secret: string) {
     handles.get(said.sender ?? 0)?.(said)
     waiting.get(said.transaction ?? '')?.(said)
   })
-  let session: number | undefined
+  const session: { session_id?: number | undefined } = {}
 
   /** @param bearable an error of the plugin that is none here */
   function ask(janus: string, more: object = {}, bearable?: number): Promise<Said> {
     const transaction = randomUUID()
-    socket.send(JSON.stringify({ janus, transaction, apisecret: secret, session_id: session, ...more }))
+    socket.send(JSON.stringify({ janus, transaction, apisecret: secret, ...session, ...more }))
     return new Promise<Said>((done, fail) => {
       const timer = setTimeout(() => fail(new Error('Janus does not answer')), patienceMilliseconds)
       waiting.set(transaction, (said) => {
@@ -66,7 +66,7 @@ async function openSession(url: string, secret: string) {
     }).finally(() => waiting.delete(transaction))
   }
 
-  session = (await ask('create')).data?.id
+  session.session_id = (await ask('create')).data?.id
   // Unanswered, it ends the process.
   setInterval(() => void ask('keepalive'), 5000)
   return {
