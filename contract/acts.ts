@@ -99,6 +99,7 @@ export const acts: Record<string, { zh: string; en: string }> = {
   'assessments.seat.filled': { zh: '补抽专家', en: 'Draw a replacement' },
   'assessments.schedule.planned': { zh: '排考核日程', en: 'Work on the schedule of an assessment' },
   'assessments.schedule.announced': { zh: '发出考核日程', en: 'Announce the schedule of an assessment' },
+  'assessments.session.called': { zh: '呼叫参加考核的人', en: 'Ring somebody into a session' },
   'assessments.appointment.answered': { zh: '答复考核时间', en: 'Answer the time of a session' },
   'statistics.year.locked': { zh: '锁定党内统计', en: 'Lock the statistics of a year' },
   'statistics.listCounted': { zh: '查看党内统计的名单', en: 'Read the names behind the statistics' },

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { assessing, assessmentStates, sessionStates } from './assessments.ts'
 import { operation } from './operation.ts'
+import { ringStates } from './rooms.ts'
 import { vocabulary } from './vocabulary.ts'
 import { Day, Done, Id, idParams, line, Moment, Sentence, text } from './words.ts'
 
@@ -202,10 +203,10 @@ export const putExpert = operation({
   id: 'assessments.putExpert',
   method: 'PUT',
   path: `${path}/experts/:accountId`,
-  summary: { zh: '登记专家是否参加、哪些时间不行', en: 'Note whether an expert takes part, and when they cannot' },
+  summary: { zh: '登记专家的专长、是否参加、哪些时间不行', en: 'Note what an expert knows, whether they take part, and when they cannot' },
   access,
   params: of('accountId'),
-  body: Answer,
+  body: Answer.extend({ fields: z.array(Field).max(expertFields.length).optional() }),
   returns: Followed,
   fails: ['WRONG_STATE'],
 })
@@ -407,4 +408,46 @@ export const answerAppointment = operation({
   body: z.strictObject({ start: Moment, comes: z.boolean() }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
+})
+
+/** An expert, or the unit as one. */
+const Awaited = z.object({
+  id: Id,
+  name: z.string(),
+  part: z.enum(['CHAIR', 'EXPERT', 'UNIT']),
+  /** In the video room now. */
+  here: z.boolean(),
+  /** Minutes since they were due, while they are not here; never kept. */
+  late: z.int().nullable(),
+  ring: z.enum(ringStates).nullable(),
+})
+
+export const Desk = z.object({
+  /** Today if it has sessions; else the next day that has, or the last. Null until a schedule is announced. */
+  day: Day.nullable(),
+  /** Those of that day, and whichever is being held, by their time. */
+  sessions: z.array(Appointment.omit({ experts: true }).extend({ people: z.array(Awaited), canCall: z.boolean(), hasVideo: z.boolean() })),
+  hours: ExpertHours.nullable(),
+})
+
+export const getDesk = operation({
+  id: 'assessments.getDesk',
+  method: 'GET',
+  path: `${path}/desk`,
+  summary: { zh: '专家席：各考核室、当天的日程、谁还没到', en: 'The experts’ desk: the rooms, the schedule of the day, who is late' },
+  access,
+  params,
+  returns: Desk,
+})
+
+export const callToSession = operation({
+  id: 'assessments.callToSession',
+  method: 'POST',
+  path: `${path}/desk/calls`,
+  summary: { zh: '呼叫一场考核的专家或单位', en: 'Ring an expert of a session, or its unit' },
+  access,
+  params,
+  body: z.strictObject({ sessionId: Id, whom: Id }),
+  returns: Done,
+  fails: ['WRONG_STATE'],
 })

@@ -85,7 +85,16 @@ function place(unit: Wanted, last: number, seen: Set<Wanted>, full = new Set<Tim
 /** Time after time, so that it ends as early as it can. @returns who is left without one */
 function flow(times: readonly Time[], wanted: readonly Wanted[]): Wanted[] {
   let left = [...wanted]
-  for (const time of times) left = left.filter((unit) => time.taken.length === time.rooms.length || !place(unit, time.start, new Set()))
+  const panels = new Set(wanted.map(({ panel }) => panel)).size
+  for (const { start, rooms, taken } of times) {
+    // Whoever could not make way for one cannot for the next, until somebody has moved.
+    let [seen, full] = [new Set<Wanted>(), new Set<Time>()]
+    left = left.filter((unit) => {
+      if (taken.length === Math.min(rooms.length, panels) || !place(unit, start, seen, full)) return true
+      ;[seen, full] = [new Set(), new Set()]
+      return false
+    })
+  }
   return left
 }
 

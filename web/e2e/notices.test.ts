@@ -20,6 +20,9 @@ const ofRound = '/console/round'
 /** Letters that are stuck are for committees. */
 const isRadar = (address: string) => /^\/console\/o\/.*\/transfers$/.test(address)
 
+/** Pages of the office that assesses. */
+const isAssessing = (address: string) => /^\/console\/\w+\?assessment=/.test(address)
+
 let faces: Faces
 beforeAll(async () => {
   faces = await openFaces()
@@ -87,7 +90,7 @@ test('every address that a notice carries opens a page, on the phone and on the 
   )
   // Of offices only: subsidy.test.ts opens a case from 今天, and the others are opened below.
   const common = addresses().filter((address) => !address.startsWith('/console/cases') && ![ofHeads, ofStock, ofRound].includes(address))
-  const hrefs = common.filter((address) => !isRadar(address)).map((address) => filled(address, organisationId))
+  const hrefs = common.filter((address) => !isRadar(address) && !isAssessing(address)).map((address) => filled(address, organisationId))
   await tellAll(hrefs, accountId)
   await phone.goto(`${faces.url}/notices`)
   await phone.locator('.notice a').first().waitFor()
@@ -101,6 +104,10 @@ test('every address that a notice carries opens a page, on the phone and on the 
   await head.getByText('窗口要用的表格').waitFor()
   const committee = await faces.openAs('周丽萍', filled(common.find(isRadar) ?? '', organisationId), { size: 'console' })
   await committee.locator('.tabs [aria-current]').getByText('转接').waitFor()
+  for (const address of common.filter(isAssessing)) {
+    await committee.goto(`${faces.url}${filled(address, organisationId)}`)
+    await committee.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
+  }
   const agent = await faces.openAs('盘秀英', ofRound, { size: 'console' })
   await agent.locator('.tabs [aria-current]').getByText('上门清单').waitFor()
 }, 300_000)

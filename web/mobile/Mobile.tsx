@@ -93,6 +93,7 @@ const Rate = lazy(async () => ({ default: (await import('./ratings/Rate.tsx')).R
 const Reviews = lazy(async () => ({ default: (await import('./reviews/Reviews.tsx')).Reviews }))
 const Appraisal = lazy(async () => ({ default: (await import('./appraisal/Appraisal.tsx')).Appraisal }))
 const Assessed = lazy(async () => ({ default: (await import('./assessed/Assessed.tsx')).Assessed }))
+const Assessing = lazy(async () => ({ default: (await import('./assessing/Assessing.tsx')).Assessing }))
 const Dues = lazy(async () => ({ default: (await import('./dues/Dues.tsx')).Dues }))
 const Admissions = lazy(async () => ({ default: (await import('./admission/Admissions.tsx')).Admissions }))
 const Sessions = lazy(async () => ({ default: (await import('./sessions/Sessions.tsx')).Sessions }))
@@ -232,6 +233,7 @@ function Inside() {
           <Route path="/carry/others" component={CarryOthers} />
           <Route path="/floating/*?" component={Floating} />
           <Route path="/assessed/:sessionId?" component={Assessed} />
+          <Route path="/assessing" component={Assessing} />
           <Route path="/dues/*?" component={Dues} />
           <Route path="/transfers" component={Proposals} />
           <Route path="/sessions">

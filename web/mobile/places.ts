@@ -2,7 +2,7 @@
  * Where things are on the phone, beside 今天: what stands under the third tab, on 办事 and in the three groups of 我. A page that a new system brings is one
  * line here; the search on 办事 finds it too.
  */
-import { isOffice } from '#contract/roles'
+import { holds, isOffice } from '#contract/roles'
 import type { Session } from '../shared/session.tsx'
 import { may } from './meeting/gathering.ts'
 import { thisYear } from './parts/days.ts'
@@ -22,6 +22,7 @@ interface Place {
 }
 
 const isMember = ({ me }: Who) => me.member !== null
+const takesPart = ({ me }: Who) => me.posts.some(({ role }) => role === 'EXPERT' || holds(role, 'answer:assessment', true))
 const writes = ({ post }: Who) => may(post, 'write:gathering')
 const keepsMembers = ({ post }: Who) => may(post, 'take:case') && may(post, 'read:member')
 
@@ -47,6 +48,7 @@ const places = (who: Who): readonly Place[] => [
   { at: 'life', href: '/study', name: 'mobile.study.title' },
   { at: 'life', href: '/reviews', name: 'mobile.reviews.mine', shown: isMember },
   { at: 'life', href: '/dues', name: 'mobile.dues.mine', shown: isMember },
+  { at: 'life', href: '/assessing', name: 'mobile.assessing', shown: takesPart },
   { at: 'life', href: '/pass', name: 'mobile.pass.title', shown: isMember },
   { at: 'life', href: '/floating/hosts', name: 'mobile.floating.hosts.title', shown: isMember },
   { at: 'life', href: `/floating/year/${thisYear()}`, name: 'mobile.floating.year.title', shown: isMember },

@@ -1,14 +1,23 @@
+import { listAssessments } from '#contract/assessments'
 import { holds } from '#contract/roles'
 import { useT } from '../shared/i18n.ts'
+import { useOperation } from '../shared/query.ts'
 import type { Post } from '../shared/session.tsx'
 import { Way } from './steer/Way.tsx'
 
 const boards = { party: '~/screen', governance: '~/screen/governance' }
 type Board = keyof typeof boards
+const desk = '~/screen/desk'
 
 /** From one board to the other, at the same place; nothing for a post that has one only. */
-export function Boards({ post, organisationId, shown }: { post: Post; organisationId: string; shown: Board }) {
+export function Boards({ post, organisationId, shown }: { post: Post; organisationId: string; shown: Board | 'desk' }) {
   const t = useT()
+  const held = useOperation(
+    listAssessments,
+    { params: { organisationId: post.organisationId } },
+    { enabled: holds(post.role, 'run:assessment', true) },
+  )
+  const assesses = held.data?.items.some(({ state }) => state === 'PUBLISHED' || state === 'BEGUN')
   if (!holds(post.role, 'read:overview')) return null
   return (
     <nav className="boards" aria-label={t('screen.boards.title')}>
@@ -17,6 +26,11 @@ export function Boards({ post, organisationId, shown }: { post: Post; organisati
           {t(`screen.boards.${board}`)}
         </Way>
       ))}
+      {(shown === 'desk' || assesses === true) && (
+        <Way to={desk} aria-current={shown === 'desk' ? 'page' : undefined}>
+          {t('screen.boards.desk')}
+        </Way>
+      )}
     </nav>
   )
 }

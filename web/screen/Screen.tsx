@@ -11,6 +11,8 @@ import { useAwake } from '../shared/useAwake.ts'
 
 const NoticeScreen = lazy(async () => ({ default: (await import('./station/NoticeScreen.tsx')).NoticeScreen }))
 
+const DeskBoard = lazy(async () => ({ default: (await import('./desk/DeskBoard.tsx')).DeskBoard }))
+
 const maySee = ({ role }: Post) => holds(role, 'read:governance')
 
 export function Screen() {
@@ -42,6 +44,11 @@ function Pages() {
           </Route>
         </Switch>
       </Route>
+      {holds(post.role, 'run:assessment', true) && (
+        <Route path="/desk">
+          <DeskBoard post={post} />
+        </Route>
+      )}
       {/* The life of party organisations is not for the government's offices. */}
       {!holds(post.role, 'read:overview') && (
         <Route>

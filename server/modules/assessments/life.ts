@@ -113,7 +113,7 @@ function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Da
 }
 
 /** Its id is that of the session. One that a host has ended opens again when the session is resumed. */
-const openVideo = (ctx: Context, { session: { id, unitName }, assessment: { organisationId, county, title } }: Sitting) =>
+export const openVideo = (ctx: Context, { session: { id, unitName }, assessment: { organisationId, county, title } }: Sitting) =>
   openRoom(ctx, { id, at: { id: organisationId, county }, kind: 'session', subjectId: id, title: `${title} · ${unitName}` })
 
 async function begin(ctx: Context, seated: Seated): Promise<void> {

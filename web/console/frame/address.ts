@@ -55,6 +55,7 @@ const places: [RegExp, (own: string, ...parts: string[]) => string][] = [
   [/^\/me$/, () => '/'],
   [/^(\/me\/(?:devices|password))$/, (_own, path) => path ?? ''],
   [/^(\/rooms\/[\w-]+)$/, (_own, path) => path ?? ''],
+  [/^\/assessing$/, () => '/me/assessing'],
   [/^\/agreements$/, () => '/me/agreements'],
   [/^\/floating\/turns$/, () => '/floating/participations?disputed=true'],
   [/^\/floating\/turns\?(.*)$/, (_own, search) => `/floating?${search}`],

@@ -29,6 +29,7 @@ const files = [
   'catalogue',
   'dues',
   'sessions',
+  'panels',
   'assessments',
   'schemes',
 ]

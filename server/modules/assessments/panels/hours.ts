@@ -6,7 +6,7 @@ import { heldSecondsOf } from '../life.ts'
 import { placedOf, type Standing } from './plan.ts'
 import { sitting } from './units.ts'
 
-export function hoursOf(standing: Standing, now: Date): z.output<typeof ExpertHours> | null {
+export function hoursOf(standing: Pick<Standing, 'units' | 'plan'>, now: Date): z.output<typeof ExpertHours> | null {
   const { plan, units } = standing
   const placed = placedOf(standing)
   if (plan === undefined || placed.length === 0) return null

@@ -12,7 +12,7 @@ import { putEntries, putEntry } from '#contract/registers'
 import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#house'
 import { carryOutChange } from '#organisations'
-import { inNameOf, insert, setClock, sql } from '#platform'
+import { inNameOf, insert, setClock, sql, transact } from '#platform'
 import { addDays, dayOf, drawPanels as repeat, drawReplacement, momentOn } from '#rules'
 import { plainScheme } from '../../../test/assessment.ts'
 import { memberBody } from '../../../test/membership.ts'
@@ -258,6 +258,48 @@ test('everybody is reminded the day before and on the day, and one line speaks o
   expect(await reminded('16:00', addDays(day, -1))).toEqual(['明天有考核', '明天有考核'])
   expect(await reminded('07:00', day)).toEqual(['今天有考核', '今天有考核'])
   expect(await kindsOf(office)).toEqual(['desk'])
+})
+
+test('the desk shows who is late, and one press rings them and nobody else', async () => {
+  const lateAt = async (clock: string) => {
+    setClock(new Date(momentOn(day, clock)))
+    const { sessions } = await office.call(contract.getDesk, { params })
+    return sessions.flatMap((session) => session.people.flatMap((each) => (each.late === null ? [] : { ...session, ...each })))
+  }
+  expect(await lateAt('08:30')).toEqual([])
+  expect((await lateAt('08:37')).map(({ part, late }) => `${part} ${late}`)).toEqual(['CHAIR 7', 'CHAIR 7'])
+  const { sessionId, unitId, unitName } = the((await lateAt('09:02')).find(({ part, late }) => part === 'UNIT' && late === 2))
+  await office.call(contract.callToSession, { params, body: { sessionId, whom: unitId } })
+  expect((await lateAt('09:02')).filter(({ ring }) => ring !== null)).toMatchObject([{ name: unitName, ring: 'RINGING' }])
+  expect((await person(unitName).call(listMyTasks)).items[0]?.kind).toBe('rooms.answer')
+  const stranger = { params, body: { sessionId, whom: person('机关').accountId } }
+  expect((await office.refusal(contract.callToSession, stranger)).fields).toMatchObject([{ path: 'body.whom' }])
+})
+
+test('a session that nobody began is on the office’s 今天, and is solved again into what is left of the day', async () => {
+  setClock(new Date(momentOn(day, '10:05')))
+  expect(await kindsOf(office)).toEqual(['missed', 'desk'])
+  await solve()
+  expect([await announce(), await kindsOf(office)]).toEqual([{ sessions: 2 }, ['desk']])
+})
+
+test('the pool, conflicts and vacancies stand behind a wall for units', async () => {
+  const rowsFor = (name: string) =>
+    transact(home.house.services.pool, (ctx) =>
+      ctx.as(
+        inNameOf({ id: office.accountId }, { id: office.postId, role: 'RECORDER', node: home.node(name), from: '', until: null }),
+        (part) =>
+          Promise.all(
+            ['expert', 'conflict', 'vacancy'].map(
+              async (table) => (await part.query(sql`select from ${sql.table(`assessments.${table}`)}`)).length,
+            ),
+          ),
+      ),
+    )
+  expect([await rowsFor('公路局'), await rowsFor('西局')]).toEqual([
+    [8, 1, 2],
+    [0, 0, 0],
+  ])
 })
 
 test('a panel member turns out to be the secretary’s brother after scoring: his score counts no more, and another is drawn to score', async () => {

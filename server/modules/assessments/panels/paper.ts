@@ -36,7 +36,7 @@ export async function writeSchedule(
     const lines = [
       { how: '本次安排', ...hours.scheduled },
       ...(hours.held.hours > 0 ? [{ how: '已经举行', ...hours.held }] : []),
-      ...hours.former,
+      ...hours.former.map((each) => ({ ...each, how: `往年：${each.how}` })),
     ]
     sheet.gap(10)
     sheet.keep((lines.length + 2) * 30)
@@ -47,7 +47,7 @@ export async function writeSchedule(
       centred(`${line.hours}小时`),
       { text: line.sentence.zh },
     ])
-    sheet.table([104, 48, 76, 220], rows, { head: head('方式', '天数', '专家用时', '算法') })
+    sheet.table([150, 44, 72, 182], rows, { head: head('方式', '天数', '专家用时', '算法') })
   }
   sheet.gap(10)
   sheet.heading('专家组', small)

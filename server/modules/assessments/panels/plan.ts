@@ -39,7 +39,7 @@ const announced = ({ unitId, room, startsAt }: Unit): Placed[] =>
   room === null || startsAt === null ? [] : [{ unitId, room, start: new Date(startsAt).getTime() }]
 
 /** A session that has begun stands where it was announced, whatever was planned for it meanwhile. */
-export const placedOf = ({ units, plan }: Standing): Placed[] =>
+export const placedOf = ({ units, plan }: Pick<Standing, 'units' | 'plan'>): Placed[] =>
   units.flatMap((unit) => (hasBegun(unit) ? announced(unit) : (plan?.placed ?? []).filter(({ unitId }) => unitId === unit.unitId)))
 
 /** Those of which their people have not been told. */

@@ -184,12 +184,12 @@ export async function answer(
   services: Services,
   assessment: Assessment,
   accountId: string,
-  { takesPart, away }: BodyOf<typeof contract.putExpert>,
+  { takesPart, away, fields }: BodyOf<typeof contract.putExpert>,
 ): Promise<Sentence[]> {
   const expert = await expertIn(ctx, assessment, accountId)
   const { county, id: assessmentId } = assessment
   const state = takesPart === undefined ? expert.state : takesPart ? 'ACCEPTED' : 'LEFT'
-  await ctx.query(update('assessments.expert', { county, assessmentId, accountId }, { state, away }))
+  await ctx.query(update('assessments.expert', { county, assessmentId, accountId }, { state, away, fields }))
   ctx.happened('assessments.expert.answered', officeOf(assessment), assessmentId, { person: null })
   if (state === expert.state) return []
   if (state !== 'LEFT') {

@@ -4,6 +4,7 @@ import { fileName, handlePaper } from '#papers'
 import { type Context, done, handle, type Handled, type Node, type Services } from '#platform'
 import { type Assessment, getAssessment } from '../read.ts'
 import { announce } from './announce.ts'
+import { callTo, deskOf } from './desk.ts'
 import { draw, drawsOf, presentDraw } from './draw.ts'
 import { hoursOf } from './hours.ts'
 import { answerAppointment, asExpert, listMine } from './mine.ts'
@@ -67,6 +68,8 @@ export const panelRoutes = (services: Services): Handled[] => [
     const name = fileName([assessment.title, '日程'], 'pdf')
     return async () => ({ content: await writeSchedule(standing, plan, draws.map(presentDraw), ctx.now), name })
   }),
+  handle(contract.getDesk, async (ctx, call) => deskOf(ctx, await read(ctx, call))),
+  handle(contract.callToSession, async (ctx, call) => done(callTo(ctx, services, await read(ctx, call), call.body))),
   handle(contract.listMyAssessing, listMine),
   handle(contract.answerAsExpert, (ctx, { params, body }) =>
     done(asExpert(ctx, params.assessmentId, (part, assessment) => answer(part, services, assessment, ctx.account.id, body))),

@@ -51,6 +51,11 @@ async function ofOffice(ctx: Context, assessment: Assessment): Promise<Said[]> {
     said.push(['mend', schedule, { zh: '考核日程有冲突', en: 'The schedule clashes' }, clash.sentence, { zh: '去调整', en: 'Mend it' }])
   else if (untold(standing).length > 0)
     said.push(['announce', schedule, { zh: '发出考核日程', en: 'Announce the schedule' }, ofIt, { zh: '去发出', en: 'Announce' }])
+  const missed = inTime(units).find(({ state, end }) => state === 'WAITING' && Date.parse(end) < ctx.now.getTime())
+  if (missed !== undefined) {
+    const title = { zh: `${missed.unitName}的考核没有举行`, en: `The session of ${missed.unitName} was not held` }
+    said.push(['missed', schedule, title, momentInWords(missed.start), { zh: '另排时间', en: 'Find another time' }])
+  }
   const today = inTime(units.filter(isAhead)).filter(({ start }) => dayOf(new Date(start)) === dayOf(ctx.now)).length
   if (today > 0) {
     const title = { zh: `今天还有${today}场考核`, en: `Sessions left today: ${today}` }

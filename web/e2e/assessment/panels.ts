@@ -1,0 +1,133 @@
+/** 专家组和日程: experts are invited, one declares kin on the phone, six panels are drawn, sixteen sessions are put into one day; then the desk on that day. */
+import { randomUUID } from 'node:crypto'
+import { expect } from 'vitest'
+import { answerAsExpert, getDesk, getSchedulePaper, putSchedule } from '#contract/panels'
+import type { Role } from '#contract/roles'
+import { Scope, sql } from '#platform'
+import { bureauDay, inviteMembers, nextWorkingDay, type OfAssessment, readPanels } from '../../../server/test/panels.ts'
+import { Person } from '../../../server/test/person.ts'
+import { inBothThemes, keepPicture, looked } from '../faces.ts'
+import type { Stage } from '../life/stage.ts'
+
+/** Thirty sit, and the others can stand in. */
+const invited = 33
+
+/** Who holds this post today, newly signed in. @param id of their account, or of the place */
+export const holderOf = (stage: Stage, role: Role, id: string): Promise<Person> =>
+  stage.inside(async (ctx) => {
+    const held = await ctx.get(sql<{ accountId: string; postId: string; memberId: string | null }>`
+      select a.id as "accountId", p.id as "postId", a.subject_id as "memberId" from platform.account a join platform.post p on p.account_id = a.id
+      where ${id} in (a.id, p.node_id) and p.role = ${role} and coalesce(p.until_day, 'infinity') >= platform.today() order by p.id limit 1`)
+    const deviceId = randomUUID()
+    const token = await stage.house.services.identity.openSession(ctx, held.accountId, deviceId, '测试设备')
+    return new Person(stage.house.app, { ...held, token, deviceId })
+  })
+
+/** Members of the units who have an account, no office, and a name that nobody else there has. */
+async function candidates(stage: Stage, organisationId: string) {
+  const { path } = await stage.nodeOf(organisationId)
+  return stage.inside((ctx) =>
+    ctx.query(sql<{ memberId: string; accountId: string; name: string }>`
+      select m.id as "memberId", a.id as "accountId", m.name from members.member m join platform.account a on a.subject_id = m.id
+      where ${new Scope(path).covers(sql`m.path`)} and not exists (select from platform.post where account_id = a.id and role <> 'MEMBER')
+        and not exists (select from members.member n where n.id <> m.id and starts_with(n.name, m.name) and ${new Scope(path).covers(sql`n.path`)})
+      order by m.id limit ${invited}`),
+  )
+}
+
+/** From a published scheme to an announced schedule. @returns the day, and each unit with its session, seats and time */
+export async function drawAndSchedule(stage: Stage, office: Person, params: OfAssessment, day = nextWorkingDay(stage.today())) {
+  const [first = expect.unreachable('nobody can be invited'), ...others] = await candidates(stage, params.organisationId)
+  const desk = await stage.open(office, '/console', { size: 'console' })
+  await desk.getByRole('link', { name: /去邀请/ }).click()
+  await desk.getByRole('button', { name: '邀请专家' }).click()
+  await desk.getByLabel('本级和下级的党员').fill(first.name)
+  await desk.locator('.ant-select-item-option').filter({ hasText: first.name }).first().click()
+  await looked(desk, 'panels-invite')
+  await desk.getByRole('button', { name: '发出邀请（1位）' }).click()
+  await desk.getByRole('row', { name: first.name }).waitFor()
+  await inviteMembers(
+    office,
+    params,
+    others.map(({ memberId }) => memberId),
+  )
+
+  const phone = await stage.open(await holderOf(stage, 'MEMBER', first.accountId), '/')
+  await phone
+    .getByRole('link', { name: /答复/ })
+    .or(phone.getByRole('button', { name: /答复/ }))
+    .click()
+  await phone.getByText('本单位 · 记录里查到的').waitFor()
+  await phone.getByLabel('还有要回避的单位吗？').selectOption({ index: 1 })
+  await phone.getByRole('button', { name: '有亲属' }).click()
+  await phone.getByText(`有亲属 · ${first.name}申报`).waitFor()
+  await inBothThemes(phone, 'panels-invitation')
+  await phone.getByRole('button', { name: '我参加' }).click()
+  await phone.getByText('您已答应').waitFor()
+  for (const { accountId } of others)
+    await (
+      await holderOf(stage, 'EXPERT', accountId)
+    ).call(answerAsExpert, { params: { assessmentId: params.assessmentId }, body: { takesPart: true } })
+
+  await desk.goto(`${stage.faces.url}/console/panels`)
+  await desk.getByLabel('分几组').fill('6')
+  await desk.locator('.panels-form').getByText('基层党建').click()
+  await desk.locator('.panels-form').getByText('工程技术').click()
+  await looked(desk, 'panels-draw')
+  await desk.getByRole('button', { name: /^抽\s?签$/ }).click()
+  await desk.getByRole('heading', { name: '第6组' }).waitFor()
+  await desk.locator('.panel-members button').first().click()
+  await inBothThemes(desk, 'panels-drawn')
+
+  await desk.getByRole('link', { name: '去排日程' }).click()
+  await desk.getByLabel('第1天').fill(day)
+  await desk.getByLabel('考核室（间）').fill('3')
+  await desk.getByRole('button', { name: '排日程' }).click()
+  await desk.getByText('3间考核室在大家有空时只排得下12场').waitFor()
+  await looked(desk, 'panels-obstacle')
+  await desk.getByRole('button', { name: '用4间考核室' }).click()
+  await desk.locator('.slot').nth(15).waitFor()
+  await office.call(putSchedule, { params, body: bureauDay(day) })
+  await desk.locator('.slot').first().click()
+  await desk
+    .getByRole('button', { name: /专家组重叠/ })
+    .first()
+    .click()
+  await desk.getByRole('alert').getByText('时间重叠').first().waitFor()
+  await inBothThemes(desk, 'panels-clash')
+  await desk.getByRole('button', { name: '自动调整' }).click()
+  await desk.getByText('没有冲突了').waitFor()
+  await desk.keyboard.press('Escape')
+  await desk.getByRole('button', { name: '发出日程（16场）' }).click()
+  await desk.getByText('已通知16场').waitFor()
+  await desk.getByText('2,310小时').waitFor()
+  await looked(desk, 'panels-schedule')
+  expect(await stage.keepPaper('考核日程', await office.call(getSchedulePaper, { params }))).toMatch(/1天120小时.*11天2310小时.*4天840小时/)
+
+  const { units } = await readPanels(office, params)
+  const secretary = await stage.open(await holderOf(stage, 'BRANCH_SECRETARY', units[0]?.unitId ?? ''), '/')
+  await secretary.getByRole('link', { name: /答复/ }).click()
+  await secretary.getByRole('button', { name: '准时参加' }).waitFor()
+  await inBothThemes(secretary, 'panels-appointment')
+  await secretary.getByRole('button', { name: '准时参加' }).click()
+  await secretary.getByText('专家组是怎么抽出来的').click()
+  await secretary.getByRole('button', { name: '在本机重抽一遍' }).click()
+  await secretary.getByText('结果完全一样').waitFor()
+  await keepPicture(secretary, 'panels-repeated')
+  return { day, units }
+}
+
+/** On the day, while somebody is late (at nine the chairs and units of 08:30 are, unless they have come): one press calls them. */
+export async function watchDesk(stage: Stage, office: Person, params: OfAssessment): Promise<void> {
+  const desk = await stage.open(office, '/console', { size: 'console' })
+  await desk.getByRole('link', { name: /打开专家席/ }).click()
+  await desk.locator('.desk-late').getByRole('button', { name: /^呼叫/ }).first().click()
+  await desk.locator('.desk-late').getByText('正在响铃').waitFor()
+  expect((await office.call(getDesk, { params })).sessions.flatMap(({ people }) => people.map(({ ring }) => ring))).toContain('RINGING')
+  await looked(desk, 'panels-desk')
+  await desk.context().close()
+  const wall = await stage.open(office, '/screen/desk', { size: 'screen' })
+  await wall.getByRole('heading', { name: /共16场/ }).waitFor()
+  await looked(wall, 'panels-wall')
+  await wall.context().close()
+}

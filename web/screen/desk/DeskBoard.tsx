@@ -1,0 +1,35 @@
+/** The experts' desk on the wall of the command centre: that of the newest assessment. */
+import { listAssessments } from '#contract/assessments'
+import { getDesk } from '#contract/panels'
+import { Desk, deskMilliseconds } from '../../shared/panels/Desk.tsx'
+import { useT } from '../../shared/panels/words.ts'
+import { useOperation } from '../../shared/query.ts'
+import type { Post } from '../../shared/session.tsx'
+import { Empty, Failed, Loading } from '../../shared/states.tsx'
+import { Boards } from '../Boards.tsx'
+import { Foot } from '../Foot.tsx'
+import { Head } from '../overview/Head.tsx'
+import './desk.css'
+
+const lookMilliseconds = 60_000
+
+export function DeskBoard({ post }: { post: Post }) {
+  const t = useT()
+  const { organisationId, organisationName } = post
+  const held = useOperation(listAssessments, { params: { organisationId } }, { refetchInterval: lookMilliseconds })
+  const assessment = held.data?.items.find(({ state }) => state === 'BEGUN') ?? held.data?.items[0]
+  const params = { organisationId, assessmentId: assessment?.id ?? '' }
+  const asked = useOperation(getDesk, { params }, { enabled: assessment !== undefined, refetchInterval: deskMilliseconds })
+  const problem = asked.error ?? held.error
+  const freshness = asked.data ? { at: asked.dataUpdatedAt, lagMilliseconds: 0, broken: problem !== null } : null
+  const waiting = held.data && !assessment ? <Empty text={t('panels.desk.none')} /> : problem ? <Failed problem={problem} /> : <Loading />
+  return (
+    <div className="board">
+      <Head trail={[{ id: organisationId, name: assessment?.title ?? organisationName }]} freshness={freshness}>
+        <Boards post={post} organisationId={organisationId} shown="desk" />
+      </Head>
+      <main className="desk-board">{asked.data ? <Desk params={params} desk={asked.data} /> : waiting}</main>
+      <Foot hint={false} />
+    </div>
+  )
+}
