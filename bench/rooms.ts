@@ -112,6 +112,7 @@ async function measureLines(bare: Bare): Promise<void> {
     rows.push([what, ...cells, await a.evaluate(() => window.bare.room.view().line), load()])
   }
 
+  await Promise.all([a, b].map((page) => page.evaluate(() => window.bare.showSnow())))
   await over('good', {}, 1)
   await over('300 kbit/s up', { up: 300_000 }, 4)
   await over('5 % loss', { loss: 0.05 }, 2)

@@ -61,6 +61,14 @@ async function statsOf(stream: MediaStream | undefined): Promise<Partial<RTCInbo
 const penOf = (width: number, height: number) =>
   Object.assign(document.createElement('canvas'), { width, height }).getContext('2d') as CanvasRenderingContext2D
 
+/** In place of the camera. */
+function film(paint: (pen: CanvasRenderingContext2D) => void): Promise<void> {
+  const pen = penOf(640, 360)
+  const track = Object.assign(pen.canvas.captureStream().getTracks()[0] as MediaStreamTrack, { contentHint: 'motion' })
+  setInterval(() => track.readyState === 'live' && paint(pen), 1000 / 15)
+  return room.setPicture({ shows: 'camera', open: () => Promise.resolve(track) })
+}
+
 const bare = {
   room,
   messages,
@@ -94,16 +102,19 @@ const bare = {
     })
     return Object.fromEntries(await Promise.all(all))
   },
-  /** In place of the camera: the machine's clock, as 16 bars. */
-  showClock(): Promise<void> {
-    const pen = penOf(640, 360)
-    setInterval(() => {
+  /** The machine's clock, as 16 bars. */
+  showClock: () =>
+    film((pen) => {
       const now = Date.now()
       for (let bit = 0; bit < 16; bit++)
         Object.assign(pen, { fillStyle: (now >> bit) & 1 ? '#fff' : '#000' }).fillRect(40 * bit, 0, 40, 360)
-    }, 1000 / 15)
-    return room.setPicture({ shows: 'camera', open: async () => pen.canvas.captureStream().getTracks()[0] as MediaStreamTrack })
-  },
+    }),
+  /** A picture that takes all the bits it is given, as the fake camera does not. */
+  showSnow: () =>
+    film((pen) => {
+      for (let flake = 0; flake < 60; flake++)
+        Object.assign(pen, { fillStyle: `hsl(${360 * Math.random()} 60% 50%)` }).fillRect(640 * Math.random(), 360 * Math.random(), 20, 20)
+    }),
   /** By how many milliseconds the clock that somebody shows is behind on the screen here, in the next frames. */
   async delaysOf(key: string, frames: number): Promise<number[]> {
     const [video, pen] = [elements.get(`${key} video`) as HTMLVideoElement, penOf(160, 1)]
