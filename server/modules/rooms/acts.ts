@@ -1,6 +1,7 @@
 /** What is done in a room: writing, recording by consent, removing somebody, ending it. */
 import { attempt, cannot, type Context, forgetFiles, insert, type Services, sql } from '#platform'
 import { alignAfter, type Engine } from './engine.ts'
+import { stopRinging } from './rings.ts'
 import { announce, happened, itself, keptMonths, keyOf, of, type Room } from './room.ts'
 import { getSeat, type Seat } from './seats.ts'
 
@@ -87,7 +88,7 @@ export async function close(ctx: Context, engine: Engine, room: Room): Promise<v
   await ctx.query(sql`
     update rooms.room set ended_at = ${ctx.now}, recording_since = null, recording_seat_id = null, shown_id = null where ${itself(room)}`)
   await forgetConsents(ctx, room)
-  await ctx.query(sql`update rooms.ring set state = 'MISSED' where ${of(room)} and state = 'RINGING'`)
+  await stopRinging(ctx, room)
   await ctx.query(sql`delete from rooms.invitation where ${of(room)}`)
   await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and part = 'GUEST'`)
   const shown = await ctx.query(sql<{ id: string }>`delete from rooms.picture where ${of(room)} and use = 'DOCUMENT' returning id`)

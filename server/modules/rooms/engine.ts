@@ -1,6 +1,7 @@
 /** Between the tables and the video engine: what the tables say holds, and the engine is brought into line with it; what the engine saw is written down. */
 import { createReadStream } from 'node:fs'
 import { addJob, type Context, insert, isId, type Job, put, type Services, sql, transact, type VideoEvent, type Within } from '#platform'
+import { stopRinging } from './rings.ts'
 import { findRoom, inRoom, keyOf, of, type Room } from './room.ts'
 
 export type Engine = Pick<Services, 'video' | 'pool' | 'log'>
@@ -72,6 +73,8 @@ export async function hear(services: Services, event: VideoEvent): Promise<void>
           ? sql`${insert('rooms.span', { ...span, cameAt: event.at })} on conflict do nothing`
           : put('rooms.span', ['county', 'roomId', 'id'], { ...span, cameAt: event.joinedAt, wentAt: event.at }),
       )
+      // Whoever made a call has closed the page without hanging up.
+      if (event.type === 'left' && event.why === 'left' && seat.accountId === room.subjectId) await stopRinging(ctx, room)
       tellRoom(ctx, services, room)
     })
     return

@@ -10,11 +10,11 @@ const mostPictures = 200
 /** One transaction at the caller's seat, in a room that is open. */
 export type Seated = <T>(work: (ctx: Context, room: Room, seat: Seat) => Promise<T>) => Promise<T>
 
-/** Whose camera may be photographed by this seat. Who has refused the recording has refused this too. */
+/** Whose camera may be photographed by this seat. While a recording runs, only that of somebody who consents to it. */
 async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Promise<Seat> {
   if (seat.part === 'GUEST') throw notForThisPart('来宾不能拍照留证。', 'A guest takes no pictures for the evidence.')
   const subject = await getSeat(ctx, room, ofId)
-  if (subject.consents === false)
+  if (room.recordingSince !== null && subject.consents !== true)
     throw cannot(
       'NO_CONSENT',
       `${subject.name}没有同意录像，不能留下这一方的画面。请用文字记下看到的情况。`,

@@ -49,6 +49,10 @@ export const decline = async (ctx: Context, room: Room): Promise<boolean> =>
     update rooms.ring set state = 'DECLINED' where ${of(room)} and account_id = ${ctx.account.id} and state = 'RINGING' returning 1`)) !==
   undefined
 
+/** Nobody waits for those who were rung any more. */
+export const stopRinging = (ctx: Context, room: Room): Promise<unknown> =>
+  ctx.query(sql`update rooms.ring set state = 'MISSED' where ${of(room)} and state = 'RINGING'`)
+
 /** How it stands with each who was meant: it rings while it rings for any of them. */
 export const rungIn = (ctx: Context, room: Room): Promise<z.output<typeof RoomView>['rung']> =>
   ctx.query(sql<z.output<typeof RoomView>['rung'][number]>`

@@ -85,7 +85,7 @@ export function Invited({ invitationId }: { invitationId: string }) {
         >
           <h2>{t('rooms.guest.invites', { name: data.byName })}</h2>
           <p>{data.title}</p>
-          <label>
+          <label className="field">
             {t('rooms.guest.name')}
             <input required maxLength={30} autoComplete="name" value={name} onChange={({ target }) => setName(target.value)} />
           </label>

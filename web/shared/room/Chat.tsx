@@ -21,7 +21,7 @@ export function Chat({ here: { room, act } }: { here: Here }) {
   }
   const isGuest = (seatId: string) => room.people.find((person) => person.seatId === seatId)?.part === 'GUEST'
   return (
-    <section className="room-side card" aria-label={t('rooms.chat')}>
+    <section aria-label={t('rooms.chat')}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, by keys too */}
       <div ref={list} className="room-messages" role="log" aria-label={t('rooms.chat')} tabIndex={0}>
         {room.messages.length === 0 && <p className="quiet">{t('rooms.noMessages')}</p>}

@@ -15,7 +15,7 @@ export function People({ here }: { here: Here }) {
   const hosts = me.part === 'HOST'
   const people = room.people.filter(({ spans, here: isHere }) => isHere || spans.length > 0)
   return (
-    <section className="room-side card" aria-label={t('rooms.roster')}>
+    <section aria-label={t('rooms.roster')}>
       <ul className="room-people">
         {people.map(({ seatId, name, part, removed, spans }) => {
           const there = live.people.find(({ key }) => key === seatId)

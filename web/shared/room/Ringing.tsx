@@ -17,7 +17,7 @@ function useRings(): Ring[] {
     let source: EventSource | undefined
     let heard = 0
     const listen = () => {
-      if (document.hidden) source?.close()
+      if (document.hidden && heard === 0) source?.close()
       if (document.hidden || (source !== undefined && source.readyState !== EventSource.CLOSED)) return
       source = new EventSource(addressOf(followRings, { query: { device: deviceId() } }))
       source.addEventListener('rings', (event) => {
@@ -27,6 +27,7 @@ function useRings(): Ring[] {
         if (items.length + heard > 0) void queries.invalidateQueries()
         heard = items.length
       })
+      source.addEventListener('error', () => setRings([]))
     }
     listen()
     // The browser opens a cut stream again by itself, but gives a refused one up.

@@ -98,6 +98,9 @@ function TakingPart({ here, problem }: { here: Here; problem: Problem | undefine
   return <Inside here={here} problem={problem} devices={devices} />
 }
 
+/** On a phone, chat and roster open below the controls. */
+const bringIntoView = (side: HTMLElement | null) => side?.scrollIntoView({ block: 'nearest' })
+
 function Inside({ here, problem, devices }: { here: Here; problem: Problem | undefined; devices?: Devices }) {
   const t = useT()
   const language = useLanguage()
@@ -142,8 +145,11 @@ function Inside({ here, problem, devices }: { here: Here; problem: Problem | und
           )}
         </div>
       </div>
-      {side === 'chat' && <Chat here={here} />}
-      {side === 'people' && <People here={here} />}
+      {side !== undefined && (
+        <div key={side} ref={bringIntoView} className="room-side card">
+          {side === 'chat' ? <Chat here={here} /> : <People here={here} />}
+        </div>
+      )}
     </section>
   )
 }

@@ -80,7 +80,7 @@ function Tile({ here: { room, me, act }, person, isLarge, isMirrored, onPress }:
   return (
     <li className="room-tile" data-large={isLarge || undefined} data-me={isMe || undefined}>
       <video ref={video} autoPlay muted playsInline hidden={picture === undefined} data-mirrored={isMirrored || undefined} />
-      {picture === undefined && <b aria-hidden="true">{name.slice(-2)}</b>}
+      {picture === undefined && <b aria-hidden="true">{Array.from(name)[0]}</b>}
       {onPress && (
         <button type="button" className="room-press" aria-label={t('rooms.enlarge', { name })} aria-pressed={isLarge} onClick={onPress} />
       )}
@@ -96,7 +96,7 @@ function Tile({ here: { room, me, act }, person, isLarge, isMirrored, onPress }:
           <Sign name="hand" /> {t('rooms.hand')}
         </p>
       )}
-      {isLarge && !isMe && picture !== undefined && (me.part === 'HOST' || me.part === 'MEMBER') && (
+      {isLarge && !isMe && picture !== undefined && (me.part === 'HOST' || (me.part === 'MEMBER' && !room.isCall)) && (
         <button type="button" className="room-over" onClick={takePicture}>
           {t('rooms.takePicture')}
         </button>
