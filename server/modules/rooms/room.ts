@@ -57,7 +57,7 @@ export async function inRoom<T>(ctx: Context, id: string, work: (part: Context, 
 }
 
 export interface Opening {
-  /** Never one that a client chose: `idOf(hashOf([kind, subjectId]))`. */
+  /** That of its record, or made from it; no other room of any kind has it. */
   id: string
   at: Pick<Node, 'id' | 'county'>
   kind: string
@@ -69,6 +69,8 @@ export interface Opening {
 
 /** Opens a room; it costs nothing until somebody enters. One that is open takes the new title; one that has ended opens again, with all it had. */
 export async function openRoom(ctx: Context, { id, at, kind, subjectId, title, href = `/rooms/${id}` }: Opening): Promise<void> {
+  const before = await findRoom(ctx, id)
+  if (before !== undefined && (before.kind !== kind || before.county !== at.county)) throw new DomainError('ID_TAKEN')
   await ctx.query(sql`
     ${insert('rooms.room', { county: at.county, id, organisationId: at.id, kind, subjectId, title, href, openedAt: ctx.now })}
     on conflict (county, id) do update set title = excluded.title, href = excluded.href, ended_at = null,
