@@ -44,6 +44,8 @@ const codes: readonly (readonly string[])[] = [
   ['RUNNING', 'OPEN', 'LOCKING', 'LOCKED'],
   ['WAITING', 'WORKING', 'READY', 'FAILED'],
   ['MINE', 'THEIRS'],
+  ['OPEN', 'ENDED', 'REMOVED'],
+  ['RINGING', 'ANSWERED', 'DECLINED', 'MISSED'],
   ['MEETING', 'COMMITTEE'],
   ['FIRST', 'TIE', 'OPEN'],
   ['NONE', 'AWAY', 'HERE'],

@@ -82,7 +82,7 @@ export function Controls({ here, devices, children }: { here: Here; devices: Dev
       <label className="room-control file-choice">
         <Sign name="document" />
         {t('rooms.document')}
-        <input type="file" accept="image/*" onChange={({ currentTarget }) => void show(currentTarget)} />
+        <input type="file" accept="image/jpeg,image/png,image/webp" onChange={({ currentTarget }) => void show(currentTarget)} />
       </label>
       {canShareScreen() && !matchMedia('(pointer: coarse)').matches && (
         <Control

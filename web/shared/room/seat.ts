@@ -1,5 +1,5 @@
 /** A seat in a room: what the platform says of the room, the connection to it, and what is done there. */
-import { useCallback, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { z } from 'zod'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { getGrant, getRoom, type RoomView, type Seat as SeatShape } from '#contract/rooms'
@@ -65,20 +65,11 @@ export function useSeat(seat: Seat) {
   const isOut = asked.isFetchedAfterMount && (error ? [401, 404].includes(error.status) : room?.state !== 'OPEN')
   const connection = line?.connection
   useEffect(() => void (isOut && connection?.leave()), [isOut, connection])
-  const act = useCallback<Here['act']>(
-    async (operation, given) => {
-      setProblem(undefined)
-      try {
-        return await call(operation, atSeat<typeof operation>(seat, given))
-      } catch (refused) {
-        if (!(refused instanceof Problem)) throw refused
-        setProblem(refused)
-        return undefined
-      } finally {
-        void refetch()
-      }
-    },
-    [seat, refetch],
-  )
+  const act: Here['act'] = (operation, given) => {
+    setProblem(undefined)
+    return call(operation, atSeat<typeof operation>(seat, given))
+      .catch((refused: Problem) => void setProblem(refused))
+      .finally(() => void refetch())
+  }
   return { room, error, line, act, problem }
 }
