@@ -1,12 +1,12 @@
-/** A call that comes in, over whatever page is open: one tap answers. While the page is hidden it listens to nothing; then the push rings. */
+/** Listens for calls while the page is seen; while it is hidden, the push rings. Small, since it comes with the first visit. */
 import { useQueryClient } from '@tanstack/react-query'
-import { useEffect, useState } from 'react'
+import { lazy, Suspense, useEffect, useState } from 'react'
 import type { z } from 'zod'
 import { declineRing, followRings, type Ring as RingShape } from '#contract/rooms'
 import { addressOf, call } from '../client.ts'
 import { deviceId } from '../device.ts'
-import { Sign } from './Sign.tsx'
-import { useT } from './words.ts'
+
+const Incoming = lazy(async () => ({ default: (await import('./Incoming.tsx')).Incoming }))
 
 type Ring = z.output<typeof RingShape>
 
@@ -42,34 +42,10 @@ function useRings(): Ring[] {
   return rings
 }
 
-/** Two notes and a shake every three seconds, where the device allows. @returns stops it */
-function sound(): () => void {
-  const audio = new AudioContext()
-  const once = () => {
-    if ('vibrate' in navigator) navigator.vibrate([300, 150, 300])
-    for (const [n, frequency] of [660, 880].entries()) {
-      const [note, loud, at] = [new OscillatorNode(audio, { frequency }), new GainNode(audio), audio.currentTime + n * 0.4]
-      loud.gain.setValueAtTime(0.2, at).exponentialRampToValueAtTime(0.001, at + 0.7)
-      note.connect(loud).connect(audio.destination)
-      note.start(at)
-      note.stop(at + 0.7)
-    }
-  }
-  once()
-  const timer = setInterval(once, 3000)
-  return () => {
-    clearInterval(timer)
-    void audio.close()
-  }
-}
-
 /** @param open goes to an address of the platform, as this face does */
 export function Ringing({ open }: { open: (href: string) => void }) {
-  const t = useT()
   const [done, setDone] = useState<Ring>()
   const ring = useRings().find((each) => each !== done)
-  const rings = ring !== undefined
-  useEffect(() => (rings ? sound() : undefined), [rings])
   if (ring === undefined) return null
   const decline = () => {
     setDone(ring)
@@ -80,21 +56,8 @@ export function Ringing({ open }: { open: (href: string) => void }) {
     open(ring.href)
   }
   return (
-    <aside className="room-ringing card" aria-label={t('rooms.ringing.title')}>
-      <p role="alert">
-        <small>{t('rooms.ringing.title')}</small>
-        <b>{ring.byName}</b>
-      </p>
-      <p className="quiet">{t('rooms.ringing.note')}</p>
-      <div className="room-pair">
-        <button type="button" className="button outline" onClick={decline}>
-          {t('rooms.ringing.decline')}
-        </button>
-        <button type="button" className="button" onClick={answer}>
-          <Sign name="camera" />
-          {t('rooms.ringing.answer')}
-        </button>
-      </div>
-    </aside>
+    <Suspense>
+      <Incoming byName={ring.byName} answer={answer} decline={decline} />
+    </Suspense>
   )
 }
