@@ -9,9 +9,10 @@ import { randomUUID } from 'node:crypto'
 import type { BodyOf } from '#contract/operation'
 import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/sessions'
 import { cannot, type Context, insert, type Node, sentAgain, type Services, sql, update, wrong } from '#platform'
-import { closeRoom, openRoom } from '#rooms'
+import { closeRoom, findRoom, openRoom, peopleOf, ring, sayInRoom } from '#rooms'
 import { dayOf, leastScores } from '#rules'
 import { measure } from './measure.ts'
+import { peopleOfUnit } from './panels/units.ts'
 import { type Assessment, assessmentOf, getSeated, type Seat, scoresThatCount, seatsOf, type Session, whenOf } from './read.ts'
 
 export interface Sitting {
@@ -180,9 +181,19 @@ export function getIndicator({ assessment }: Sitting, code: string, path = 'body
   return found
 }
 
-export async function turnTo(ctx: Context, seated: Seated, { code }: BodyOf<typeof putSessionItem>): Promise<void> {
+/** The first item ends the reading: it rings for the unit, unless somebody of it has come. Who entered by the ring reads the item in the room. */
+export async function turnTo(ctx: Context, services: Services, seated: Seated, { code }: BodyOf<typeof putSessionItem>): Promise<void> {
   mustLead(seated)
-  await change(ctx, seated.session, { item: getIndicator(seated, code).code })
+  const { id, item, unitId, unitName } = seated.session
+  const { name } = getIndicator(seated, code)
+  if (item === code) return
+  await change(ctx, seated.session, { item: code })
+  if ((await findRoom(ctx, id))?.endedAt !== null) return
+  await sayInRoom(ctx, services, id, { zh: `现在谈：${name}`, en: `We turn to: ${name}` })
+  if (item !== null) return
+  const theirs = await peopleOfUnit(ctx, unitId)
+  const hasCome = (await peopleOf(ctx, id)).some(({ accountId, here }) => here && theirs.includes(accountId ?? ''))
+  if (!hasCome) await ring(ctx, services, id, theirs, unitName)
 }
 
 /** Has everybody given who is awaited, and are they enough? */

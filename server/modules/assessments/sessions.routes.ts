@@ -69,7 +69,7 @@ export const sessionRoutes = (services: Services): Handled[] => [
     done(takeStep(ctx, services, await getActing(ctx, node, params.sessionId), params.stepId, body)),
   ),
   handle(contract.putSessionItem, async (ctx, { node, params, body }) =>
-    done(turnTo(ctx, await getActing(ctx, node, params.sessionId), body)),
+    done(turnTo(ctx, services, await getActing(ctx, node, params.sessionId), body)),
   ),
   handle(contract.drawSessionSample, async (ctx, { node, params }) => done(drawSample(ctx, await getActing(ctx, node, params.sessionId)))),
   handle(contract.getEvidence, async (ctx, { node, params }) => {

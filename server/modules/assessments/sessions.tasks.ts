@@ -1,7 +1,7 @@
 /** What sessions put on 今天: of an expert, of the unit, and of the office. */
 import { holds } from '#contract/roles'
 import { type Context, fewNames, type Node, type Sentence, sql, type Task } from '#platform'
-import { dayOf, leastScores } from '#rules'
+import { clockOf, dayOf, leastScores } from '#rules'
 import { panelOf, settles } from './calibration.ts'
 import { isLive, type Seated, type Sitting } from './life.ts'
 import { assessmentOf, listHeld, type Seat, type Session, sessionsOf, whenOf } from './read.ts'
@@ -9,8 +9,12 @@ import { assessmentOf, listHeld, type Seat, type Session, sessionsOf, whenOf } f
 type Said = Pick<Task, 'title' | 'note' | 'act'> & Partial<Pick<Task, 'due' | 'time'>> & { what: string }
 
 const say = (zh: string, en: string): Sentence => ({ zh, en })
-const timeOf = (moment: string) => new Date(Date.parse(moment) + 8 * 3_600_000).toISOString().slice(11, 16)
-const untilStart = ({ startsAt }: Session) => (startsAt === null ? {} : { due: dayOf(new Date(startsAt)), time: timeOf(startsAt) })
+
+function untilStart({ startsAt }: Session, laterMinutes = 0) {
+  if (startsAt === null) return {}
+  const moment = Date.parse(startsAt) + laterMinutes * 60_000
+  return { due: dayOf(new Date(moment)), time: clockOf(moment) }
+}
 
 /** The caller's sessions in assessments that are not closed, in the order of time. */
 export async function listSeated(ctx: Context, office: Node): Promise<(Seated & { gave: boolean })[]> {
@@ -80,10 +84,11 @@ async function ofUnit(ctx: Context, session: Session): Promise<Said> {
   const { title } = await assessmentOf(ctx, session)
   return {
     what: 'join',
-    title: say(`${title}：专家组在等您`, `${title}: the panel is waiting`),
+    title: say(`${title}：考核会开始了`, `${title}: your session has begun`),
     note: say('按一下就进入视频，不用准备材料。', 'One tap joins the video. There is nothing to prepare.'),
     act: say('进入视频', 'Join'),
-    ...untilStart(session),
+    // The unit joins when the reading is over.
+    ...untilStart(session, session.readingMinutes),
   }
 }
 

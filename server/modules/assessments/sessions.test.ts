@@ -82,7 +82,7 @@ test('evidence opens only to a seat while the assessment is open, the unit sees 
   expect(await second.call(contract.getEvidence, { params })).toMatchObject({ isFrozen: true, measured: { gatherings: 4 } })
 
   const query = { fact: 'gatherings', gatheringId: held[0] ?? '' } as const
-  for (const _twice of [1, 2]) await second.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
+  await second.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
   expect(await second.call(contract.getEvidenceRecord, { params, query })).toMatchObject({
     minutes: '学习了新党章。',
     pictureIds: [fileId],
@@ -164,6 +164,8 @@ test('a line drops in the middle: the time lost does not count, and the unit fol
   await chair.call(contract.putSessionItem, { params, body: { code: '2' } })
   expect(await secretary.call(contract.getOwnSession, { params: ofUnit })).toMatchObject({ state: 'HOLDING', item: '2' })
   expect(await tasksOf(secretary, params)).toEqual(['join'])
+  const rung = await home.inside((ctx) => ctx.query(sql`select account_id from rooms.ring where room_id = ${params.sessionId}`))
+  expect(rung).toContainEqual({ accountId: secretary.accountId })
   setClock(inMinutes(10))
   const interruption = { params: { ...params, stepId: randomUUID() }, body: { kind: 'INTERRUPT', reason: '停电' } } as const
   await second.call(contract.putSessionStep, interruption)

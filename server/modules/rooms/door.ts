@@ -2,12 +2,12 @@
  * What the module whose room it is may do with it. Nothing here asks who calls: that is settled before. A room that was never opened is empty, and
  * takes no notice. Await one before the next on the same `ctx`.
  */
-import { type Context, DomainError, sql } from '#platform'
+import { type Context, DomainError, type Sentence, sql } from '#platform'
 import { close } from './acts.ts'
 import { alignAfter, type Engine, tellRoom } from './engine.ts'
 import { picturesIn, recordingsIn } from './kept.ts'
 import { ringInto, rungIn } from './rings.ts'
-import { findRoom, inRoom, of, type Room } from './room.ts'
+import { announce, findRoom, inRoom, of, type Room } from './room.ts'
 import { type InRoom, peopleIn } from './view.ts'
 
 const ifOpened = async <T>(
@@ -55,6 +55,14 @@ export async function ring(ctx: Context, engine: Engine, roomId: string, account
   if (room === undefined) throw new DomainError('NOT_FOUND')
   await ringInto(ctx, room, accountIds, whom)
   tellRoom(ctx, engine, room)
+}
+
+/** Says something to everybody in the room, in nobody's name. */
+export async function sayInRoom(ctx: Context, engine: Engine, roomId: string, text: Sentence): Promise<void> {
+  await ifOpened(ctx, roomId, async (part, room) => {
+    await announce(part, room, text)
+    tellRoom(part, engine, room)
+  })
 }
 
 /** One part for each person and stretch: the moment `m` is at `(m − startedAt) / 1000` seconds in it. Pages play it by `<RoomRecord>`. */

@@ -8,7 +8,7 @@ import { roomKinds } from './room.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
-export { closeRoom, peopleOf, picturesOf, putOut, recordingsOf, ring, type RoomNow, roomsNow } from './door.ts'
+export { closeRoom, peopleOf, picturesOf, putOut, recordingsOf, ring, type RoomNow, roomsNow, sayInRoom } from './door.ts'
 export { findRoom, openRoom, type Room, type RoomKind, roomKinds } from './room.ts'
 export type { InRoom } from './view.ts'
 

@@ -30,6 +30,7 @@ function Progress(chosen: Chosen) {
   const asked = useOperation(listProgress, { params: chosen.params }, { refetchInterval: 2 * followMilliseconds })
   const open = asked.data?.items.find(({ id }) => id === address.get('session'))
   const given = ({ panel }: Row) => `${panel.filter(({ standing }) => standing === 'GIVEN').length} / ${panel.filter(counts).length}`
+  const stateOf = ({ state }: Row) => <Mark tone={tones[state]}>{t(sessionStates.words[state])}</Mark>
   const awaited = (row: Row) => (hasEnded(row) ? row.panel.filter(({ owes }) => owes).map(({ name }) => name) : [])
   return (
     <Beside
@@ -52,7 +53,7 @@ function Progress(chosen: Chosen) {
             {
               key: 'state',
               title: t('sessions.office.state'),
-              cell: ({ state }) => <Mark tone={tones[state]}>{t(sessionStates.words[state])}</Mark>,
+              cell: stateOf,
             },
             { key: 'given', title: t('sessions.office.given'), cell: given },
             { key: 'awaited', spare: true, title: t('sessions.office.awaited'), cell: (row) => awaited(row).join(t('sessions.and')) },

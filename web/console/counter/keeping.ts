@@ -23,7 +23,7 @@ export function becomeCounter(): void {
   // Only who is here is answered from what is kept: every other page of the console asks the platform, or says that it cannot.
   startOffline(
     () => true,
-    ({ id }) => id === me.id || id === 'assessments.giveMarks' || id === 'assessments.putSessionNote',
+    ({ id, offline }) => id === me.id || (offline === true && id.startsWith('assessments.')),
   )
   if ('serviceWorker' in navigator) void navigator.serviceWorker.register('/console-sw.js', { scope: '/console' }).catch(() => {})
 }

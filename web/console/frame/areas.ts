@@ -57,7 +57,7 @@ const places = {
   panels: { area: 'assessment', path: '/panels', needs: ['run:assessment'] },
   schedule: { area: 'assessment', path: '/schedule', needs: ['run:assessment'] },
   desk: { area: 'assessment', path: '/desk', needs: ['run:assessment'] },
-  scores: { area: 'assessment', path: '/scores', needs: ['run:assessment'] },
+  marks: { area: 'assessment', path: '/scores', needs: ['run:assessment'] },
   appraisal: { area: 'assessment', path: '/appraisal', needs: ['run:assessment'] },
   sessions: { area: 'assessment', path: '/sessions', needs: ['score:assessment'] },
   assessed: { area: 'assessment', path: '/assessed', needs: ['answer:assessment'] },

@@ -74,6 +74,7 @@ export async function holdLive(
   await desk.getByRole('textbox', { name: '记一句' }).fill('书记对道班党员的情况很熟。')
   await desk.keyboard.press('Enter')
   await desk.getByRole('listitem').filter({ hasText: '情况很熟' }).waitFor()
+  await desk.locator('.session-parts > *').evaluateAll((parts) => parts.forEach((part) => part.scrollTo(0, 0)))
   await inBothThemes(desk, 'session-room')
   await inBothThemes(phone, 'session-unit')
   await meanwhile?.(desk, phone)

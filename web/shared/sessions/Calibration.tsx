@@ -27,7 +27,7 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
   const place = ({ accountId }: { accountId: string }) => panel.findIndex((expert) => expert.accountId === accountId)
   const called = (code: string) => `${code} ${indicators.find((each) => each.code === code)?.name ?? ''}`
   return (
-    <section className="card session-calibration" aria-label={t('sessions.open.title')}>
+    <section className="card" aria-label={t('sessions.open.title')}>
       <h3>{t('sessions.open.title')}</h3>
       {lines.map((line) => (
         <section key={line.code} className="session-line" aria-label={called(line.code)}>

@@ -86,9 +86,9 @@ function Inside({ params, session, refetch, children }: Props & { session: Seate
       {only === 'video' && video}
       {only === 'evidence' && evidence}
       {only === undefined && (
-        <div className="session-parts">
+        <div className="session-parts" data-live={isOn ? '' : undefined}>
           <Agenda {...same} onLook={lookAt} />
-          <div className="stack">
+          <div className="stack session-main">
             {state === 'WAITING' && <p className="card">{t('sessions.waiting')}</p>}
             {calibration !== null && <Calibration params={params} session={session} calibration={calibration} />}
             {calibration === null && !isOn && state !== 'WAITING' && pad}
@@ -107,8 +107,9 @@ function Inside({ params, session, refetch, children }: Props & { session: Seate
             )}
           </div>
           <div className="stack">
-            {second !== 'evidence' && evidence}
+            {second !== 'evidence' && <Evidence {...same} />}
             {isOn && second !== 'video' && pad}
+            <Sample params={params} session={session} />
             <section className="card">
               <h3>{t('sessions.panel')}</h3>
               <Panel panel={session.panel} />

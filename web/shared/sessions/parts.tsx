@@ -28,9 +28,13 @@ export function State({ state }: Pick<Seated, 'state'>) {
 }
 
 /** When it begins, what is left of its reading time and its stated length, or how long it took. */
-export function Clock({ session }: { session: Pick<Seated, 'state' | 'startsAt' | 'minutes' | 'heldSeconds' | 'readingMinutes'> }) {
+export function Clock({
+  session,
+}: {
+  session: Pick<Seated, 'state' | 'startsAt' | 'minutes' | 'heldSeconds' | 'readingMinutes' | 'item'>
+}) {
   const [t, language] = [useT(), useLanguage()]
-  const { state, startsAt, minutes, heldSeconds, readingMinutes } = session
+  const { state, startsAt, minutes, heldSeconds, readingMinutes, item } = session
   const held = Math.floor(heldSeconds / 60)
   if (startsAt === null || minutes === null) return <p className="quiet">{t('sessions.clock.unplanned')}</p>
   if (state === 'WAITING') return <p className="quiet">{t('sessions.clock.planned', { at: showMoment(startsAt, language), minutes })}</p>
@@ -39,7 +43,7 @@ export function Clock({ session }: { session: Pick<Seated, 'state' | 'startsAt' 
   return (
     <p className="session-clock">
       <span className={held > minutes ? 'late' : undefined}>
-        {held < readingMinutes && t('sessions.clock.reading', { left: readingMinutes - held })}
+        {item === null && held < readingMinutes && t('sessions.clock.reading', { left: readingMinutes - held })}
         {left}
       </span>
       <progress max={minutes} value={held} aria-label={left} />
