@@ -105,6 +105,7 @@ export const SeatedSession = Live.extend({
 
 const ofExpert = { access: scoring.access, params: scoring.params }
 const whileOpen = ['NOT_FOUND', 'ASSESSMENT_CLOSED'] as const
+const ofEvidence = [...whileOpen, 'NOT_EVIDENCE'] as const
 
 export const listMySessions = operation({
   id: 'assessments.listMySessions',
@@ -178,7 +179,7 @@ export const listEvidenceRows = operation({
   ...ofExpert,
   query: FactQuery,
   returns: FactRows,
-  fails: whileOpen,
+  fails: ofEvidence,
 })
 
 /** `fact`: behind one of whose rows the gathering stands; without it, it is of the sample. */
@@ -206,7 +207,7 @@ export const getEvidenceRecord = operation({
   ...ofExpert,
   query: EvidenceQuery,
   returns: EvidenceRecord,
-  fails: whileOpen,
+  fails: ofEvidence,
 })
 
 export const getEvidencePicture = operation({
@@ -217,7 +218,7 @@ export const getEvidencePicture = operation({
   ...ofExpert,
   query: EvidenceQuery.extend({ fileId: Id }),
   returns: z.unknown(),
-  fails: whileOpen,
+  fails: ofEvidence,
 })
 
 export const putPad = operation({

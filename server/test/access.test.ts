@@ -191,6 +191,9 @@ const queries: Record<string, Record<string, string>> = {
   'identity.findPlaces': { q: '云南' },
   'maps.removeBase': { kind: 'TILES' },
   'files.putFile': { name: 'a.png' },
+  'assessments.listEvidenceRows': { fact: 'gatherings' },
+  'assessments.getEvidenceRecord': { gatheringId: randomUUID() },
+  'assessments.getEvidencePicture': { gatheringId: randomUUID(), fileId: randomUUID() },
   'reviews.listTalks': { year: '2025' },
   'reviews.getPartyDays': { month: '2025-07' },
 }

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import type { z } from 'zod'
 import { type Fact, type FactQuery, factsIn, factWords } from '#contract/facts'
 import type { EvidenceQuery, EvidenceRecord } from '#contract/sessions'
-import { cannot, type Context, DomainError, hashOf, idOf, insert, Scope, type Sentence, sql } from '#platform'
+import { cannot, type Context, hashOf, idOf, insert, Scope, type Sentence, sql } from '#platform'
 import { Dice } from '#rules'
 import { recordsOf } from './facts.ts'
 import { change, happened, mustLead, type Seated, type Sitting } from './life.ts'
@@ -29,7 +29,16 @@ export const listOpenings = (ctx: Context, { session: { county, id } }: Sitting)
   ctx.query(sql<{ id: string; name: string; what: Sentence; at: string }>`
     select id, name, what, at from assessments.opening where county = ${county} and session_id = ${id} order by at desc, id`)
 
+const isRead = ({ assessment }: Sitting, fact: Fact) => assessment.scheme.indicators.some(({ formula }) => factsIn(formula).includes(fact))
+const notEvidence = () =>
+  cannot(
+    'NOT_EVIDENCE',
+    '这不在本次考核查阅的范围内。请从指标或抽查结果里打开。',
+    'This is no evidence of this assessment. Open it from an indicator or from the sample.',
+  )
+
 export async function openRows(ctx: Context, seated: Seated, query: z.output<typeof FactQuery>) {
+  if (!isRead(seated, query.fact)) throw notEvidence()
   const rows = await listFactRows(ctx, seated.assessment, seated.session, query)
   const { zh, en } = factWords[query.fact]
   await recordOpening(ctx, seated, query.fact, { zh: `清单：${zh}`, en: `The list of ${en}` })
@@ -39,15 +48,15 @@ export async function openRows(ctx: Context, seated: Seated, query: z.output<typ
 /** Of the sample, or behind a row of a fact that the scheme reads: nothing else of the unit is evidence. */
 async function isEvidence(ctx: Context, { session, assessment }: Sitting, gatheringId: string, fact: Fact | undefined): Promise<boolean> {
   if (fact === undefined) return session.sample?.rows.some(({ gatheringIds }) => gatheringIds.includes(gatheringId)) === true
-  if (!assessment.scheme.indicators.some(({ formula }) => factsIn(formula).includes(fact))) return false
+  if (!isRead({ session, assessment }, fact)) return false
   return (await recordsOf(ctx, session.path, assessment.year)(fact)).some(({ gatheringIds }) => gatheringIds?.includes(gatheringId))
 }
 
 type Shown = z.output<typeof EvidenceRecord>
 
-/** What was discussed and decided; never who came, or who said what. @throws DomainError NOT_FOUND */
+/** What was discussed and decided; never who came, or who said what. @throws DomainError NOT_EVIDENCE, NOT_FOUND */
 async function getRecord(ctx: Context, sitting: Sitting, { gatheringId, fact }: z.output<typeof EvidenceQuery>): Promise<Shown> {
-  if (!(await isEvidence(ctx, sitting, gatheringId, fact))) throw new DomainError('NOT_FOUND')
+  if (!(await isEvidence(ctx, sitting, gatheringId, fact))) throw notEvidence()
   const { fileIds, ...record } = await ctx.get(sql<Omit<Shown, 'pictureIds' | 'otherFiles'> & { fileIds: string[] }>`
     select o.short_name as organisation_name, g.title, g.held_on, g.expected, g.present, g.minutes, g.file_ids,
       jsonb_path_query_array(g.agenda, '$[*].title') as agenda, jsonb_path_query_array(g.resolutions, '$[*].title') as resolutions
@@ -66,10 +75,10 @@ export async function openRecord(ctx: Context, seated: Seated, query: z.output<t
   return record
 }
 
-/** Only pictures: a browser offers any other file for download. @throws DomainError NOT_FOUND */
+/** Only pictures: a browser offers any other file for download. @throws DomainError NOT_EVIDENCE */
 export async function openPicture(ctx: Context, seated: Seated, query: z.output<typeof EvidenceQuery>, fileId: string): Promise<void> {
   const { pictureIds, organisationName, heldOn } = await getRecord(ctx, seated, query)
-  if (!pictureIds.includes(fileId)) throw new DomainError('NOT_FOUND')
+  if (!pictureIds.includes(fileId)) throw notEvidence()
   await recordOpening(ctx, seated, fileId, { zh: `照片：${organisationName} ${heldOn}`, en: `A picture of ${organisationName} ${heldOn}` })
 }
 

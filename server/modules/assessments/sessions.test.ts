@@ -95,7 +95,7 @@ test('evidence opens only to a seat while the assessment is open, the unit sees 
     second.refusal(contract.getEvidenceRecord, { params, query: { gatheringId: query.gatheringId } }),
     second.refusal(contract.getEvidencePicture, { params, query: { ...query, gatheringId: held[1] ?? '', fileId } }),
   ])
-  expect(refused.map(({ status }) => status)).toEqual([404, 404, 404, 404, 404])
+  expect(refused.map(({ status }) => status)).toEqual([404, 409, 409, 409, 409])
   const { openings } = await secretary.call(contract.getOwnSession, { params: ofUnit })
   expect(new Set(openings.map(({ name, what }) => `${name} ${what.zh.split('：')[0]}`))).toEqual(
     new Set(['专家2 清单', '专家2 会议记录', '专家2 照片']),
