@@ -410,11 +410,17 @@ export const answerAppointment = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
+export const deskParts = vocabulary({
+  CHAIR: { zh: '组长', en: 'Chair' },
+  EXPERT: { zh: '专家', en: 'Expert' },
+  UNIT: { zh: '单位', en: 'Unit' },
+})
+
 /** An expert, or the unit as one. */
 const Awaited = z.object({
   id: Id,
   name: z.string(),
-  part: z.enum(['CHAIR', 'EXPERT', 'UNIT']),
+  part: z.enum(deskParts),
   /** In the video room now. */
   here: z.boolean(),
   /** Minutes since they were due, while they are not here; never kept. */

@@ -1,3 +1,4 @@
+import { expertFields } from '#contract/panels'
 import { register } from '../register.ts'
 
 export const experts = register({
@@ -27,15 +28,7 @@ export const experts = register({
       short: { zh: '专长', en: 'Knows' },
       type: 'some of',
       listed: true,
-      options: {
-        PARTY: { zh: '基层党建', en: 'Party organisations' },
-        GOVERNANCE: { zh: '基层治理', en: 'Governance' },
-        AGRICULTURE: { zh: '农业', en: 'Agriculture' },
-        MEDICINE: { zh: '医疗卫生', en: 'Medicine' },
-        EDUCATION: { zh: '教育', en: 'Education' },
-        ENGINEERING: { zh: '工程技术', en: 'Engineering' },
-        CULTURE: { zh: '文化', en: 'Culture' },
-      },
+      options: expertFields.words,
     },
     avoids: {
       words: { zh: '应当回避哪些单位？', en: 'On which units must they not decide?' },

@@ -73,9 +73,16 @@ function wrongDirection(i: Import, from: string, to: string): string | undefined
   if (from === 'rules' || from === 'pass' || from === 'witness') return `${from} imports nothing of the house`
   if (from === 'procedures')
     return to === 'rules' ||
-      ['#contract/roles', '#contract/agencies', '#contract/codes', '#contract/ratings', '#contract/vocabulary'].includes(i.specifier)
+      [
+        '#contract/roles',
+        '#contract/agencies',
+        '#contract/codes',
+        '#contract/panels',
+        '#contract/ratings',
+        '#contract/vocabulary',
+      ].includes(i.specifier)
       ? undefined
-      : 'procedures import the rules and the names of roles, matters, national codes and ratings only'
+      : 'procedures import the rules and the names of roles, matters, national codes, experts’ fields and ratings only'
   if (from === 'contract') return to === 'rules' || to === 'pass' ? undefined : 'the contract imports neither server nor web'
   if (from === 'video') return i.specifier === '#contract/video' || isTest(i.from) ? undefined : 'video knows only what it says to pages'
   if (from === 'platform') {

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { expertFields, expertStates, fillSeats, putDraw } from '#contract/panels'
 import { newId } from '../../shared/device.ts'
+import { word } from '../../shared/i18n.ts'
 import { Draws } from '../../shared/panels/parts.tsx'
 import { useT } from '../../shared/panels/words.ts'
 import { useAction } from '../../shared/query.ts'
@@ -23,6 +24,8 @@ import { type Props, WithPanels } from './held.tsx'
 export const PanelsPage = () => <WithPanels>{(props) => <Whole {...props} />}</WithPanels>
 
 const tones = { INVITED: 'wait', ACCEPTED: 'ok', LEFT: 'calm' } as const
+
+const answerOf = ({ state }: { state: keyof typeof tones }) => <Mark tone={tones[state]}>{word(expertStates.words[state])}</Mark>
 
 function Whole(props: Props) {
   const { held, assessment } = props
@@ -80,7 +83,7 @@ function Whole(props: Props) {
                 {
                   key: 'state',
                   title: t('panels.pool.answer'),
-                  cell: ({ state }) => <Mark tone={tones[state]}>{t(expertStates.words[state])}</Mark>,
+                  cell: answerOf,
                 },
               ]}
             />

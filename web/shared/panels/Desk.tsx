@@ -2,7 +2,7 @@
 import { Suspense } from 'react'
 import type { z } from 'zod'
 import { sessionStates } from '#contract/assessments'
-import { callToSession, type Desk as Shown } from '#contract/panels'
+import { callToSession, type Desk as Shown, deskParts } from '#contract/panels'
 import { showDayOfMonth, timeOf } from '../dates.ts'
 import { useLanguage } from '../i18n.ts'
 import { useAction } from '../query.ts'
@@ -82,7 +82,10 @@ export function Desk({ params, desk: { day, sessions, hours } }: { params: Param
           {late.map(({ session, person }) => (
             <li key={session.sessionId + person.id}>
               <span>
-                {person.name} <small>{t('panels.desk.lateBy', { room: session.room, minutes: person.late })}</small>
+                {person.name}{' '}
+                <small>
+                  {t('panels.desk.lateBy', { room: session.room, part: t(deskParts.words[person.part]), minutes: person.late })}
+                </small>
               </span>
               <Call params={params} session={session} person={person} />
             </li>

@@ -20,8 +20,8 @@ export const drawsOf = (ctx: Context, assessment: Assessment): Promise<Draw[]> =
     sql<Draw>`select id, turn, at, by_name, reason, asked, panels, is_published from assessments.draw where ${of(assessment)} order by turn desc`,
   )
 
-export const presentDraw = ({ asked, panels, isPublished, ...draw }: Draw): z.output<typeof Shown> => ({
-  ...draw,
+export const presentDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.output<typeof Shown> => ({
+  ...rest,
   seedHash: hash('sha256', asked.seed),
   published: isPublished ? { asked, panels } : null,
 })

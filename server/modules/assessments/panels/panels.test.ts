@@ -16,7 +16,16 @@ import { inNameOf, insert, setClock, sql, transact } from '#platform'
 import { addDays, dayOf, drawPanels as repeat, drawReplacement, momentOn } from '#rules'
 import { plainScheme } from '../../../test/assessment.ts'
 import { memberBody } from '../../../test/membership.ts'
-import { asExpert, bureauDay, drawPanels, inviteMembers, nextWorkingDay, type OfAssessment, readPanels } from '../../../test/panels.ts'
+import {
+  asExpert,
+  bureauDay,
+  drawPanels,
+  inviteMembers,
+  nextWorkingDay,
+  type OfAssessment,
+  readPanels,
+  scheduleAndAnnounce,
+} from '../../../test/panels.ts'
 import { doWhole } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { getSession, scoresThatCount } from '../read.ts'
@@ -279,8 +288,9 @@ test('the desk shows who is late, and one press rings them and nobody else', asy
 test('a session that nobody began is on the office’s 今天, and is solved again into what is left of the day', async () => {
   setClock(new Date(momentOn(day, '10:05')))
   expect(await kindsOf(office)).toEqual(['missed', 'desk'])
-  await solve()
-  expect([await announce(), await kindsOf(office)]).toEqual([{ sessions: 2 }, ['desk']])
+  const units = await scheduleAndAnnounce(office, params, { frame, former })
+  expect(units.map(({ announced }) => announced?.start ?? '').toSorted()).toEqual([at('10:15'), at('10:15'), at('14:00'), at('14:00')])
+  expect(await kindsOf(office)).toEqual(['desk'])
 })
 
 test('the pool, conflicts and vacancies stand behind a wall for units', async () => {
