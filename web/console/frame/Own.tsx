@@ -19,6 +19,7 @@ const shown: Partial<Record<Page, ComponentType>> = {
   reports: lazy(async () => ({ default: (await import('../reports/ReportsPage.tsx')).ReportsPage })),
   talent: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Talent })),
   figures: lazy(async () => ({ default: (await import('../cases/Work.tsx')).Figures })),
+  scheme: lazy(async () => ({ default: (await import('../assessments/scheme/SchemePage.tsx')).SchemePage })),
   assessed: lazy(async () => ({ default: (await import('../assessments/Assessed.tsx')).Assessed })),
   news: lazy(async () => ({ default: (await import('../cases/News.tsx')).News })),
   marks: lazy(async () => ({ default: (await import('../assessments/ScoresPage.tsx')).ScoresPage })),

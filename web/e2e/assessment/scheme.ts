@@ -1,0 +1,78 @@
+/** The scheme: drafted from last year's, changed, simulated, commented on by a secretary on the phone, answered, published. */
+import { expect } from 'vitest'
+import { getScheme } from '#contract/schemes'
+import type { Person } from '../../../server/test/person.ts'
+import { commentOn, type Of } from '../../../server/test/scheme.ts'
+import { inBothThemes } from '../faces.ts'
+import type { Stage } from '../life/stage.ts'
+
+interface Cast {
+  /** Administrator of the organisation that assesses, which has last year's assessment and none of this year. */
+  office: Person
+  /** Who answers for a unit. */
+  secretaryOf: (unitId: string) => Person | Promise<Person>
+}
+
+/** @returns the assessment, published */
+export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, organisationId: string): Promise<Of> {
+  const desk = await stage.open(office, '/console/scheme', { size: 'console' })
+  const press = (name: string) => desk.getByRole('button', { name, exact: true }).click()
+  await press('照上一年的方案起草')
+  await desk.getByText('这一版还没有试算').waitFor()
+  const params = { organisationId, assessmentId: new URL(desk.url()).searchParams.get('assessment') ?? '' }
+
+  await desk.getByLabel('支部党员大会的分值').fill('9.9')
+  await desk.getByLabel('主题党日的分值').fill('18')
+  await desk.getByText('还差0.1分').waitFor()
+  const formula = desk.getByLabel('公式', { exact: true })
+  await formula.fill('min(1, (themeMet + 1) / themeOwd)')
+  await desk.getByText('第25个字符').waitFor()
+  expect(await desk.locator('.formula mark').textContent()).toBe('themeOwd')
+  await inBothThemes(desk, 'assessment-scheme-editor')
+  await formula.fill('min(1, (themeMet + 1) /')
+  await press('应开展的主题党日')
+  await desk.keyboard.type(')')
+  await desk.getByText('min(1, (已开展的主题党日 + 1) ÷ 应开展的主题党日)').waitFor()
+  await press('保存为第2版')
+  await desk.getByText('分值合计99.9分，还差0.1分才到100分。').waitFor()
+  await desk.getByLabel('支部党员大会的分值').fill('10')
+  await desk.keyboard.press('Control+s')
+
+  await press('试算')
+  await expect.poll(() => desk.locator('.simulated tbody tr').count()).toBe(16)
+  await desk.getByRole('button', { name: /^昭通/ }).click()
+  await desk.locator('summary', { hasText: '支部党员大会' }).click()
+  await desk.getByRole('button', { name: /^应开的党员大会/ }).click()
+  await desk.locator('.fact-rows li').first().waitFor()
+  await inBothThemes(desk, 'assessment-scheme-simulation')
+  await press('征求意见')
+  await desk.getByText('还有16个单位没有回复').waitFor()
+
+  const [first = '', ...others] = (await office.call(getScheme, { params })).units.map(({ id }) => id)
+  const phone = await stage.open(await secretaryOf(first), '/')
+  await phone.getByRole('link', { name: /看方案/ }).click()
+  await phone.getByText('重复填报：0项').waitFor()
+  await inBothThemes(phone, 'assessment-unit')
+  await phone.locator('summary', { hasText: '支部党员大会' }).click()
+  await phone.getByRole('button', { name: /^应开的党员大会/ }).click()
+  await phone.locator('.fact-rows li').nth(2).scrollIntoViewIfNeeded()
+  await inBothThemes(phone, 'assessment-unit-rows')
+  await phone.getByRole('button', { name: '提意见' }).click()
+  await phone.keyboard.type('汛期抢通的月份，主题党日能不能合到下个月？')
+  await phone.getByRole('button', { name: '提交意见' }).click()
+  await phone.getByText('等待答复').waitFor()
+  for (const unitId of others) await commentOn(await secretaryOf(unitId), unitId, params)
+
+  await desk.locator('.rail').getByRole('link', { name: '今天' }).click()
+  await desk
+    .getByRole('link', { name: /答复意见/ })
+    .first()
+    .click()
+  await desk.getByLabel('采纳还是不采纳，为什么？').fill('今年的公式已经允许少一次；确有困难的可以申请例外。')
+  await inBothThemes(desk, 'assessment-scheme-comments')
+  await press('答复')
+  await press('发布')
+  await desk.getByText('方案已发布').waitFor()
+  await Promise.all([desk, phone].map((page) => page.context().close()))
+  return params
+}
