@@ -52,7 +52,7 @@ const loops = ['all', 'exists', 'exists_one', 'map', 'filter', 'bind']
 
 function read(formula: string): Tree {
   try {
-    return reader.parse(formula).ast as unknown as Tree
+    return reader.parse(formula).ast
   } catch (error) {
     if (!(error instanceof ParseError)) throw error
     if (error.code === 'limit_exceeded')

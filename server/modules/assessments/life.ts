@@ -13,7 +13,17 @@ import { closeRoom, findRoom, openRoom, peopleOf, ring, sayInRoom } from '#rooms
 import { dayOf, leastScores } from '#rules'
 import { measure } from './measure.ts'
 import { peopleOfUnit } from './panels/units.ts'
-import { type Assessment, assessmentOf, getSeated, type Seat, scoresThatCount, seatsOf, type Session, whenOf } from './read.ts'
+import {
+  type Assessment,
+  assessmentOf,
+  getAssessment,
+  getSeated,
+  type Seat,
+  scoresThatCount,
+  seatsOf,
+  type Session,
+  whenOf,
+} from './read.ts'
 
 export interface Sitting {
   session: Session
@@ -118,8 +128,12 @@ export const openVideo = (ctx: Context, { session: { id, unitName }, assessment:
   openRoom(ctx, { id, at: { id: organisationId, county }, kind: 'session', subjectId: id, title: `${title} · ${unitName}` })
 
 async function begin(ctx: Context, seated: Seated): Promise<void> {
-  const { session, assessment, seat } = seated
-  mustBeTime(seated, ctx.now)
+  const { session, seat } = seated
+  // Its scheme may be changed until this very moment.
+  const assessment = await getAssessment(ctx, { county: session.county, id: seated.assessment.organisationId }, session.assessmentId, {
+    lock: true,
+  })
+  mustBeTime({ ...seated, assessment }, ctx.now)
   await ctx.query(sql`
     update assessments.assessment set state = 'BEGUN', version = version + 1
     where county = ${assessment.county} and id = ${assessment.id} and state = 'PUBLISHED'`)

@@ -5,7 +5,7 @@ import { type FactQuery, type FactRows, factsIn, type UnitStanding } from '#cont
 import { type Context, DomainError, wrongCursor } from '#platform'
 import { fullMarks, type Measured, reckon } from '#rules'
 import { recordsOf } from './facts.ts'
-import { compile, type Figures } from './formula.ts'
+import { compile, type Figures, Mistake } from './formula.ts'
 import { type Assessment, type Session, whenOf } from './read.ts'
 
 type Indicator = z.output<typeof Scheme>['indicators'][number]
@@ -23,10 +23,19 @@ function inHundredths({ kind }: Indicator, value: number | null): number | null 
   return Math.round(Number(Math.min(Math.max(value * (kind === 'RECORDS' ? fullMarks : 100), 0), fullMarks).toFixed(6)))
 }
 
-/** @param scheme one without faults */
+/** In a draft a formula may have a mistake; it finds nothing. */
+function foundBy(indicator: Indicator, figures: Figures): number | null {
+  try {
+    return inHundredths(indicator, formulaOf(indicator)(figures))
+  } catch (error) {
+    if (error instanceof Mistake) return null
+    throw error
+  }
+}
+
 export async function measureBy(scheme: z.output<typeof Scheme>, records: Records): Promise<Measured> {
   const figures: Figures = Object.fromEntries(await Promise.all(factsOf(scheme).map(async (fact) => [fact, (await records(fact)).length])))
-  return { ...figures, ...Object.fromEntries(computed(scheme).map((each) => [each.code, inHundredths(each, formulaOf(each)(figures))])) }
+  return { ...figures, ...Object.fromEntries(computed(scheme).map((each) => [each.code, foundBy(each, figures)])) }
 }
 
 /**

@@ -2,7 +2,7 @@
  * Given a county that assesses two townships: its scheme from the draft to the lock, and what the records of their branches make of it.
  *
  * Seen to fail: with periods that are not yet due counted, with ended branches left out, with a simulation of an older version accepted, with the figures
- * not kept, and with a draft shown to its unit.
+ * not kept, with a draft shown to its unit, with last year's duties read as of today, and with a division by zero that gives a number.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'

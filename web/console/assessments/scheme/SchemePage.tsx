@@ -32,7 +32,7 @@ function Begin() {
   const [t, address] = [useT(), useAddress()]
   const organisationId = useSession().post?.organisationId ?? ''
   const items = useOperation(listAssessments, { params: { organisationId } }).data?.items ?? []
-  const now = Number(dayOf(new Date()).slice(0, 4))
+  const [now] = useState(() => Number(dayOf(new Date()).slice(0, 4)))
   const free = [now, now + 1, now - 1].filter((each) => items.every(({ year }) => year !== each))
   const [wanted, setWanted] = useState<number>()
   const { run, busy, problem } = useAction(draftAssessment)
