@@ -5,7 +5,6 @@ import { listAssessments } from '#contract/assessments'
 import { consultOnScheme, draftAssessment, getScheme, publishScheme, putScheme, simulateScheme } from '#contract/schemes'
 import { Meter } from '../../../shared/assessed/Meter.tsx'
 import { call } from '../../../shared/client.ts'
-import { dayOf } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, useWork } from '../../../shared/query.ts'
@@ -14,6 +13,7 @@ import { Choice } from '../../field/Choice.tsx'
 import { type Draft, useDraft } from '../../field/draft.ts'
 import { Refusal } from '../../field/Field.tsx'
 import { useSaveKey } from '../../field/first.ts'
+import { useToday } from '../../field/today.ts'
 import { useAddress } from '../../frame/address.ts'
 import { Answer } from '../../frame/Answer.tsx'
 import { Links } from '../../frame/Links.tsx'
@@ -32,7 +32,7 @@ function Begin() {
   const [t, address] = [useT(), useAddress()]
   const organisationId = useSession().post?.organisationId ?? ''
   const items = useOperation(listAssessments, { params: { organisationId } }).data?.items ?? []
-  const [now] = useState(() => Number(dayOf(new Date()).slice(0, 4)))
+  const now = Number(useToday().slice(0, 4))
   const free = [now, now + 1, now - 1].filter((each) => items.every(({ year }) => year !== each))
   const [wanted, setWanted] = useState<number>()
   const { run, busy, problem } = useAction(draftAssessment)
