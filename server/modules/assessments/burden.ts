@@ -44,10 +44,10 @@ function fieldsOf(shape: Shape, name: string): { name: string; shape: Shape }[] 
 const isTyped = ({ name, shape }: { name: string; shape: Shape }) =>
   /file/i.test(name) || (shape.format !== 'uuid' && !['version', 'number', 'edition', 'turn'].includes(name))
 
-/** For each field that a unit can send at its own address: is it a figure or a file, which records give? Its own words are neither. */
+/** For each field that a unit can send: is it a figure or a file, which records give? Its own words are neither. */
 export const fieldsOfUnit = (among: readonly Operation[]): boolean[] =>
   among
-    .filter(({ path }) => path.startsWith(assessed.path))
+    .filter(({ path, access }) => path.startsWith(assessed.path) || ('may' in access && access.may === assessed.access.may))
     .flatMap(({ body, bodyType }) => {
       if (bodyType === 'bytes') return [true]
       const fields = body === undefined ? [] : fieldsOf(z.toJSONSchema(body, { io: 'input', unrepresentable: 'any' }) as Shape, '')

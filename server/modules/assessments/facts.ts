@@ -75,7 +75,7 @@ const livesOn = (day: string) => sql`o.established_on <= ${day} and (o.dissolved
 const branches = each(
   ({ last }) => sql`
     select o.established_on as day, false as lacks, ${say(sql`'成立'`, sql`'Founded'`)} as what
-    where o.kind in ('BRANCH', 'JOINT_BRANCH') and ${livesOn(last)}`,
+    where o.kind in ('BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG') and ${livesOn(last)}`,
 )
 
 const terms = each(

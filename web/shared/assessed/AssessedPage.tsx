@@ -2,7 +2,7 @@
 import { assessmentStates, bands, listAssessed } from '#contract/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { getUnitStanding, listUnitRows } from '#contract/schemes'
-import { inPoints } from '#rules'
+import { fullMarks, inPoints } from '#rules'
 import { useT } from '../i18n.ts'
 import { useOperation } from '../query.ts'
 import { OwnSession } from '../sessions/OwnSession.tsx'
@@ -38,6 +38,7 @@ function Standing({ assessment: { scheme, year }, params }: Assessed) {
       )}
       <p className="quiet">
         {t(isFrozen ? 'schemes.standing.frozen' : 'schemes.standing.live', { year })}
+        {counted.weight + ofPanel < fullMarks && t('schemes.standing.idle', { weight: inPoints(fullMarks - counted.weight - ofPanel) })}
         {ofPanel > 0 && t('schemes.standing.panel', { weight: inPoints(ofPanel) })}
       </p>
       <Indicators indicators={scheme.indicators} lines={reckoning.lines} measured={measured} rows={{ operation: listUnitRows, params }} />

@@ -31,6 +31,8 @@ export function Formula({ indicator: { kind, formula = '' }, fault, onChange }: 
         id={id}
         ref={field}
         rows={2}
+        // One more than is taken, so that a longer text is refused and not cut in silence.
+        maxLength={501}
         spellCheck={false}
         autoComplete="off"
         aria-invalid={fault !== undefined}

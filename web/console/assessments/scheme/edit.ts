@@ -1,7 +1,7 @@
 /** What is typed into the editor of a scheme, and what is wrong with it. */
 import { useEffect, useState } from 'react'
 import type { z } from 'zod'
-import { type Indicator as Declared, Scheme as Whole } from '#contract/assessments'
+import type { Indicator as Declared } from '#contract/assessments'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { checkScheme, type getScheme, type putScheme } from '#contract/schemes'
 import { word } from '../../../shared/i18n.ts'
@@ -43,19 +43,18 @@ export function asKind({ formula, rubric, atMost, ...rest }: Indicator, kind: In
 
 const pauseMilliseconds = 250
 
-/** What the contract refuses is known at once; the rest is asked when the hands rest. @param saved the faults of what is saved, while nothing differs */
+/** The platform is asked when the hands rest. @param saved the faults of what is saved, while nothing differs */
 export function useFaults(params: Chosen['params'], scheme: Scheme, saved: readonly Fault[] | undefined): readonly Fault[] {
   const [asked, setAsked] = useState(scheme)
   useEffect(() => {
     const timer = setTimeout(() => setAsked(scheme), pauseMilliseconds)
     return () => clearTimeout(timer)
   }, [scheme])
-  const issues = Whole.safeParse(scheme).error?.issues
-  const enabled = saved === undefined && issues === undefined && asked === scheme
-  const { data } = useOperation(checkScheme, { params, body: { scheme: asked } }, { enabled, keep: true })
-  const misfits = issues?.map(({ path: [, place, field = 'name'], message }): Fault => {
-    const [zh = '', en = zh] = message.split(' / ')
-    return { place: typeof place === 'number' ? place : null, field: String(field), says: { zh, en } }
+  const { data, error } = useOperation(checkScheme, { params, body: { scheme: asked } }, { enabled: saved === undefined, keep: true })
+  // What the contract refuses, such as an empty name.
+  const misfits = error?.fields.map(({ path, message }): Fault => {
+    const [, place, field = ''] = /indicators\.(\d+)\.(\w+)/.exec(path) ?? []
+    return { place: place === undefined ? null : Number(place), field, says: { zh: message, en: message } }
   })
   return saved ?? misfits ?? data?.faults ?? []
 }
