@@ -1,6 +1,7 @@
 /** 考核结果: findings, the result and its versions, what is put right, closing. An appeal is a case: procedures/membership/assessmentAppeal.ts. */
 import { z } from 'zod'
 import { assessed, assessing, bands, IndicatorCode, indicatorKinds, Points, scoring } from './assessments.ts'
+import { FactQuery, FactRows } from './facts.ts'
 import { operation } from './operation.ts'
 import { vocabulary } from './vocabulary.ts'
 import { Day, Done, Id, idParams, line, Sentence, text, Version } from './words.ts'
@@ -78,6 +79,8 @@ export const Result = z.object({
   state: z.enum(resultStates),
   /** The newest first. */
   versions: z.array(Feedback.extend({ toldOn: Day, byName: z.string() })),
+  /** What the records showed when its session began. */
+  measured: z.record(z.string(), z.number().nullable()),
   /** The last day for an appeal; null when none can be made. */
   appealUntil: Day.nullable(),
   appeals: z.array(
@@ -142,6 +145,16 @@ export const getResult = operation({
     seen: Version,
     findings: z.array(z.object({ code: z.string(), value: z.int(), reason: z.string(), byName: z.string(), byAppeal: z.boolean() })),
   }),
+})
+
+export const listResultRows = operation({
+  id: 'assessments.listResultRows',
+  method: 'GET',
+  ...ofUnit,
+  path: `${ofUnit.path}/rows`,
+  summary: { zh: '结果里一个数字背后的记录', en: 'The rows behind a figure of a result' },
+  query: FactQuery,
+  returns: FactRows,
 })
 
 export const putFinding = operation({

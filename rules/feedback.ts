@@ -114,13 +114,15 @@ export function explain(scheme: Scheme, measured: Measured, findings: readonly F
 /** What the office need not type. Paper is Chinese. */
 export function proposedWords(lines: readonly ToldLine[]): { strengths: string; help: string } {
   const good = lines.filter(({ kind, points, isShort, toMend }) => (points ?? 0) > 0 && (kind === 'RECORDS' ? !isShort : !toMend))
-  const help = lines
-    .filter(({ toMend }) => toMend)
-    .map(
-      ({ name, next, fromRecords }) =>
-        `${name}：${next === null ? (fromRecords ? '按规定做到，办了就记' : '查清原因，改正到位') : `争取做到“${next}”`}。`,
-    )
-  return { strengths: good.length === 0 ? '' : `${good.map(({ name }) => name).join('、')}做得好。`, help: help.join('\n') }
+  const named = (some: readonly ToldLine[]) => some.map(({ name }) => name).join('、')
+  const adviceFor = ({ next, fromRecords }: ToldLine) =>
+    fromRecords ? '差在哪几条记录，平台上看得到；今后按期办、及时记' : next === null ? '查清原因，改正到位' : `争取做到“${next}”`
+  const alike = Map.groupBy(
+    lines.filter(({ toMend }) => toMend),
+    adviceFor,
+  )
+  const help = [...alike].map(([advice, some]) => `${named(some)}：${advice}。`).join('\n')
+  return { strengths: good.length === 0 ? '' : `${named(good)}做得好。`, help }
 }
 
 interface Version {

@@ -2,7 +2,7 @@
  * The arithmetic of an assessment against another that is written differently: exact fractions of BigInt, in points and not in hundredths, with the numbers
  * of ASSESS-DROP and ASSESS-PANEL written out. And sums that were worked by hand.
  *
- * Seen to fail: with the mean rounded down, with nothing dropped from five marks, and with `>` for `>=` at a band.
+ * Seen to fail: with the mean rounded down, and with `>` for `>=` at a band.
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

@@ -27,7 +27,7 @@ export const assessmentAppeal = procedure({
       office: known('entry', '考核单位', 'Assessed by'),
       unit: { ...known('text', '申诉单位', 'Unit'), listed: true },
       indicator: { ...known('text', '指标', 'Indicator'), listed: true },
-      told: known('text', '反馈的结果', 'As it was told'),
+      told: { ...known('text', '反馈的结果', 'As it was told'), listed: true },
       isVeto: known('yes/no', '是一票否决', 'It is a veto'),
       grounds: { words: say('哪里不对？', 'What is wrong with it?'), short: say('申诉理由', 'Grounds'), type: 'text' },
       apart: known('own', '回避的人', 'Kept apart'),

@@ -15,15 +15,18 @@ import { type Told, versionsOf } from './result.ts'
 
 /** Tables by what their file is called, each with its order. An expert's own pad and notes are no part of the record. */
 const ofAssessment: Readonly<Record<string, [table: string, order: string]>> = {
+  '1_方案/各版方案和试算': ['edition', 'x.number'],
   '2_抽签/专家库': ['expert', 'x.name, x.account_id'],
   '2_抽签/回避': ['conflict', 'x.declared_at, x.account_id, x.unit_id'],
   '2_抽签/抽签和种子': ['draw', 'x.turn'],
   '3_日程/排定的条件': ['plan', 'x.assessment_id'],
 }
 const ofSessions: typeof ofAssessment = {
+  '1_方案/意见和答复': ['comment', 'x.at, x.id'],
   '2_抽签/各场的专家': ['seat', 'x.chairs desc, x.name, x.account_id'],
   '2_抽签/补抽': ['vacancy', 'x.at, x.left_id'],
   '4_场次/经过': ['step', 'x.turn'],
+  '4_场次/查阅记录': ['opening', 'x.at, x.id'],
   '5_评分/评分和理由': ['score', 'x.turn, x.given_at, x.id'],
   '6_结果/认定': ['finding', 'x.place'],
   '6_结果/各版结果': ['result', 'x.number'],

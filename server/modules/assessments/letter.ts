@@ -1,6 +1,6 @@
 /** 反馈意见书: one version of a result on A4. The same version is the same file. */
 import { bands, indicatorKinds } from '#contract/assessments'
-import { centred, dayInWords, fileName, fonts, note, Sheet, small } from '#papers'
+import { centred, dayInWords, fileName, fonts, Sheet, small } from '#papers'
 import { dayOf, inPoints, type ToldLine } from '#rules'
 import type { Sitting } from './life.ts'
 import { lineInWords } from './mending.ts'
@@ -8,6 +8,9 @@ import { appealEnds, type Told } from './result.ts'
 
 export const letterName = ({ session, assessment }: Sitting, { feedback: { number } }: Told): string =>
   fileName([session.unitName, assessment.title, number === 1 ? '反馈意见书' : `反馈意见书（第${number}版）`], 'pdf')
+
+/** The table begins a page, unless so much of one is left. */
+const tableBegins = 300
 
 function rowOf(line: ToldLine) {
   const { code, name, kind, weight, points, byAppeal } = line
@@ -22,7 +25,7 @@ export async function writeLetter({ session, assessment }: Sitting, { feedback, 
   const { number, lines, total, band, sentence, strengths, help, causes, changes } = feedback
   const { title, organisationName, scheme } = assessment
   const sheet = new Sheet(await fonts(), { title: `${title}反馈意见书`, foot: `${session.unitName}　第${number}版`, at })
-  const numerals = ['一', '二', '三', '四', '五']
+  const numerals = ['一', '二', '三', '四']
   const part = (heading: string, paragraphs: readonly string[]) => {
     const said = paragraphs.filter((each) => each.trim() !== '')
     if (said.length > 0) sheet.heading(`${numerals.shift()}、${heading}`, small)
@@ -38,18 +41,20 @@ export async function writeLetter({ session, assessment }: Sitting, { feedback, 
   )
   part('做得好的', strengths.split('\n'))
   part('改进建议', help.split('\n'))
-  part(
-    '整改事项',
-    lines
-      .filter(({ toMend }) => toMend)
-      .map(({ name, fromRecords }) => `${name}（${fromRecords ? '以后的记录会显示，不用报告' : '改好后在平台上写一两句话'}）。`),
-  )
-  part('逐项得分', [sentence.zh])
+  const toMend = (byRecords: boolean, how: string) => {
+    const names = lines.flatMap((line) => (line.toMend && line.fromRecords === byRecords ? [line.name] : []))
+    return names.length === 0 ? '' : `${names.join('、')}：${how}。`
+  }
+  part('整改事项', [toMend(true, '以后的记录会显示，不用报告'), toMend(false, '改好后在平台上写一两句话')])
+  sheet.gap(8)
+  const until = dayInWords(appealEnds(session, dayOf(at)))
+  sheet.paragraph(`逐项得分见附表。对哪一项有异议，可在${until}前在平台上申诉，由没有参加评分、认定和反馈的人复核。考核不排名次。`, small)
+  sheet.closing(organisationName, dayInWords(dayOf(at)))
+  sheet.gap(20)
+  sheet.keep(tableBegins)
+  sheet.heading('附表：逐项得分', small)
+  sheet.paragraph(sentence.zh, small)
   sheet.gap(6)
   sheet.table([136, 48, 52, 212], lines.map(rowOf), { head: ['指标', '分值', '得分', '怎么算的'].map((text) => centred(text, true)) })
-  sheet.gap(10)
-  const until = dayInWords(appealEnds(session, dayOf(at)))
-  sheet.paragraph(`对哪一项有异议，可在${until}前在平台上提出申诉，由没有参加评分、认定和反馈的人复核。考核不排名次。`, note, 0)
-  sheet.closing(organisationName, dayInWords(dayOf(at)))
   return sheet.finish()
 }

@@ -8,6 +8,7 @@ import { close, obstacleTo } from './closing.ts'
 import { find, findingsOf } from './findings.ts'
 import { letterName, writeLetter } from './letter.ts'
 import type { Sitting } from './life.ts'
+import { listFactRows } from './measure.ts'
 import { lastYearOf, mendingOf } from './mending.ts'
 import { getAssessed, getAssessment, getSeated, getSession, sessionsOf } from './read.ts'
 import { appealsOf, resultStanding, type Standing, standingsOf, versionsOf } from './result.ts'
@@ -20,6 +21,7 @@ async function present(ctx: Context, sitting: Sitting, { state, appealUntil }: S
   return {
     state,
     versions: versions.map(({ feedback, toldAt, byName }) => ({ ...feedback, toldOn: dayOf(new Date(toldAt)), byName })),
+    measured: sitting.session.measured ?? {},
     appealUntil,
     appeals: await appealsOf(ctx, sitting.session),
     mending: await mendingOf(ctx, sitting),
@@ -50,6 +52,10 @@ export const resultRoutes = (services: Services): Handled[] => [
     const standing = await resultStanding(ctx, sitting)
     const findings = (await findingsOf(ctx, sitting.session)).map(({ accountId: _accountId, ...shown }) => shown)
     return { ...(await present(ctx, sitting, standing)), draft: await draftOf(ctx, sitting, standing), seen: standing.seen, findings }
+  }),
+  handle(contract.listResultRows, async (ctx, { node, params, query }) => {
+    const { assessment, session } = await getSession(ctx, node, params.sessionId)
+    return listFactRows(ctx, assessment, session, query)
   }),
   handle(contract.putFinding, async (ctx, { node, params, body }) =>
     done(find(ctx, await getSession(ctx, node, params.sessionId, lock), params.findingId, body)),

@@ -1,7 +1,7 @@
 /**
  * A county assesses three units, from the moment their scores are settled until the archive. The tests follow one another as the story does.
  *
- * Seen to fail: with the mean rounded down (the recount), without the panel among those kept apart, and with the time to appeal a day longer.
+ * Seen to fail: with the mean of a panel rounded down, which only the recount finds.
  */
 import { generateKeyPairSync, randomUUID, sign } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -99,9 +99,7 @@ beforeAll(async () => {
   const planted = await home.inside(async (ctx) => {
     const first = await plantAssessment(ctx, home.node('甲县委'), home.node(units.first), experts, scheme)
     await ctx.query(sql`update assessments.assessment set state = 'BEGUN', title = '2025年度考核'`)
-    const { county, path } = home.node('甲县委')
-    const invited = { accountId: expert.accountId, memberId: specialist, postId: expert.postId, name: '专家1' }
-    await ctx.query(insert('assessments.expert', { county, assessmentId: first.assessmentId, path, ...invited }))
+    await ctx.query(sql`update assessments.expert set post_id = ${expert.postId} where account_id = ${expert.accountId}`)
     return first
   })
   office = { organisationId: home.node('甲县委').id, assessmentId: planted.assessmentId }
@@ -193,7 +191,7 @@ describe('telling', () => {
 
   test('tells no mark of a single expert, on the page or on paper, and nothing to another unit, not even to the one above', async () => {
     const { text } = readPdf((await secretary.call(contract.getOwnResultPaper, { params: atUnit('first') })) as Buffer)
-    expect(text).toMatch(/甲村党支部：你单位的考核等次为“较好”，总分85\.23分.*党费月月按时.*7月因台账不实被通报.*2026年3月9日前/)
+    expect(text).toMatch(/甲村党支部：你单位的考核等次为“较好”，总分85\.23分.*党费月月按时.*2026年3月9日前.*7月因台账不实被通报/)
     expect(`${text}${JSON.stringify(await own())}`).not.toMatch(
       /70\.13|80\.22|85\.31|99\.17|\b(7013|8022|8531|9917)\b(?!-)|只给专家组|专家\d/,
     )

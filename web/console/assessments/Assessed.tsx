@@ -1,3 +1,4 @@
+import { Link } from 'wouter'
 import { AssessedPage } from '../../shared/assessed/AssessedPage.tsx'
 import { useSession } from '../../shared/session.tsx'
 import { useAddress } from '../frame/address.ts'
@@ -7,7 +8,12 @@ export function Assessed() {
   const organisationId = useSession().post?.organisationId ?? ''
   return (
     <div className="page reading">
-      <AssessedPage organisationId={organisationId} sessionId={address.get('session')} onChoose={(session) => address.set({ session })} />
+      <AssessedPage
+        organisationId={organisationId}
+        sessionId={address.get('session')}
+        onChoose={(session) => address.set({ session })}
+        toCase={(caseId, words) => <Link href={`/cases?case=${caseId}`}>{words}</Link>}
+      />
     </div>
   )
 }

@@ -35,6 +35,7 @@ const shown: Partial<Record<Page, ComponentType>> = {
   map: lazy(async () => ({ default: (await import('../map/MapPage.tsx')).MapPage })),
   partners: lazy(async () => ({ default: (await import('../partners/PartnersPage.tsx')).PartnersPage })),
   ratings: lazy(async () => ({ default: (await import('../ratings/RatingsPage.tsx')).RatingsPage })),
+  results: lazy(async () => ({ default: (await import('../assessments/ResultsPage.tsx')).ResultsPage })),
   appraisal: lazy(async () => ({ default: (await import('../assessments/AppraisalPage.tsx')).AppraisalPage })),
   panels: lazy(async () => ({ default: (await import('../panels/PanelsPage.tsx')).PanelsPage })),
   schedule: lazy(async () => ({ default: (await import('../panels/SchedulePage.tsx')).SchedulePage })),

@@ -58,6 +58,7 @@ const places = {
   schedule: { area: 'assessment', path: '/schedule', needs: ['run:assessment'] },
   desk: { area: 'assessment', path: '/desk', needs: ['run:assessment'] },
   marks: { area: 'assessment', path: '/scores', needs: ['run:assessment'] },
+  results: { area: 'assessment', path: '/results', needs: ['run:assessment'] },
   appraisal: { area: 'assessment', path: '/appraisal', needs: ['run:assessment'] },
   sessions: { area: 'assessment', path: '/sessions', needs: ['score:assessment'] },
   assessed: { area: 'assessment', path: '/assessed', needs: ['answer:assessment'] },

@@ -13,7 +13,12 @@ interface Cast {
   voters: Person[]
 }
 
-export async function appraise(stage: Stage, { office, secretary, voters }: Cast, params: { organisationId: string; assessmentId: string }, year: number) {
+export async function appraise(
+  stage: Stage,
+  { office, secretary, voters }: Cast,
+  params: { organisationId: string; assessmentId: string },
+  year: number,
+) {
   const plan = { focus: '党建怎样促进公路养护和防汛抢通', meetsOn: stage.today(), voterIds: voters.map(({ memberId }) => memberId) }
   const { reports } = await office.call(putAppraisal, { params, body: plan })
   const own = reports.find(({ memberId }) => memberId === secretary.memberId) ?? expect.unreachable('the secretary does not report')
@@ -43,7 +48,8 @@ export async function appraise(stage: Stage, { office, secretary, voters }: Cast
   await voting.getByRole('dialog').getByRole('button', { name: '投进票箱' }).click()
   await voting.getByText('您已投票').waitFor()
   const rows = reports.map(({ memberId }) => ({ memberId, grade: 'GOOD' as const }))
-  for (const voter of others) await voteOnSecretaries(voter, new Person(stage.house.app), { organisationId: params.organisationId, year: String(year) }, rows)
+  for (const voter of others)
+    await voteOnSecretaries(voter, new Person(stage.house.app), { organisationId: params.organisationId, year: String(year) }, rows)
 
   await step('截止计票')
   await desk.getByRole('button', { name: '反馈给书记' }).waitFor()

@@ -1,5 +1,5 @@
 /** 年终考核 on the phone of whoever answers for a unit. Fetched when it is first opened. */
-import { useLocation, useParams } from 'wouter'
+import { Link, useLocation, useParams } from 'wouter'
 import { AssessedPage } from '../../shared/assessed/AssessedPage.tsx'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -18,6 +18,9 @@ export function Assessed() {
           organisationId={post.organisationId}
           sessionId={sessionId}
           onChoose={(id) => go(`/assessed/${id}`, { replace: true })}
+          toCase={(caseId, words, step) => (
+            <Link href={`/cases/${caseId}?of=${post.organisationId}${step ? `&step=${step}` : ''}`}>{words}</Link>
+          )}
         />
       ) : (
         <p className="nothing">{t('schemes.standing.notForPost')}</p>

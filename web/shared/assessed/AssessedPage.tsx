@@ -8,8 +8,10 @@ import { useOperation } from '../query.ts'
 import { OwnSession } from '../sessions/OwnSession.tsx'
 import { Empty, Failed, Loading } from '../states.tsx'
 import { OwnComments } from './Comments.tsx'
+import type { ToCase } from './Feedback.tsx'
 import { Indicators } from './Indicator.tsx'
 import { Meter } from './Meter.tsx'
+import { OwnResult } from './OwnResult.tsx'
 import './words.ts'
 
 /** What each section of the page is given. */
@@ -53,9 +55,10 @@ interface Props {
   /** The newest unless told. */
   sessionId: string | undefined
   onChoose: (sessionId: string) => void
+  toCase: ToCase
 }
 
-export function AssessedPage({ organisationId, sessionId, onChoose }: Props) {
+export function AssessedPage({ organisationId, sessionId, onChoose, toCase }: Props) {
   const t = useT()
   const { data, error, refetch } = useOperation(listAssessed, { params: { organisationId } })
   if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
@@ -85,9 +88,12 @@ export function AssessedPage({ organisationId, sessionId, onChoose }: Props) {
           {assessment.organisationName} · {t(assessmentStates.words[assessment.state])}
         </p>
       </header>
-      <OwnSession params={assessed.params} />
+      {assessment.sessionState !== 'SETTLED' && <OwnSession params={assessed.params} />}
       <OwnComments {...assessed} />
-      <Standing {...assessed} />
+      <OwnResult {...assessed} toCase={toCase}>
+        <Standing {...assessed} />
+      </OwnResult>
+      {assessment.sessionState === 'SETTLED' && <OwnSession params={assessed.params} />}
     </div>
   )
 }

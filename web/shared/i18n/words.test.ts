@@ -19,6 +19,7 @@ const files = [
   'rooms',
   'stations',
   'statistics',
+  'results',
   'certificates',
   'counter',
   'ratings',

@@ -1,6 +1,7 @@
 /** The room of an expert: agenda, video, evidence, notes and the pad; afterwards the marks of the panel. `?screen=` shows one part in a second window. */
 import { type ReactNode, Suspense, useEffect, useState } from 'react'
 import { useSearch } from 'wouter'
+import { LastYear } from '../assessed/LastYear.tsx'
 import { useT } from '../i18n.ts'
 import { useSync } from '../offline/useSync.ts'
 import { Room, RoomRecord } from '../room/late.ts'
@@ -95,6 +96,7 @@ function Inside({ params, session, refetch, children }: Props & { session: Seate
             {second !== 'video' && video}
             {isOn && second === 'video' && pad}
             <Notes {...same} />
+            <LastYear params={params} />
             {state !== 'WAITING' && (
               <p className="acts session-second">
                 <span className="quiet">{t('sessions.second.title')}</span>

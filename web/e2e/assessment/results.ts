@@ -1,0 +1,111 @@
+/** Results: the office tells them, a secretary reads on the phone and appeals, somebody else decides, something is put right, and the year is closed. */
+import { readFile } from 'node:fs/promises'
+import type { Page } from 'playwright-core'
+import { expect } from 'vitest'
+import { listAssessed } from '#contract/assessments'
+import { getOwnResult, getOwnResultPaper, listResults } from '#contract/results'
+import { sql } from '#platform'
+import { inPoints } from '#rules'
+import type { Person } from '../../../server/test/person.ts'
+import { recount } from '../../../server/test/recount.ts'
+import { acceptResult, decide, faultsOfArchive, tellAll } from '../../../server/test/results.ts'
+import { readZip } from '../../../server/test/zip.ts'
+import { inBothThemes } from '../faces.ts'
+import type { Stage } from '../life/stage.ts'
+
+interface Of {
+  organisationId: string
+  assessmentId: string
+}
+
+interface Cast {
+  office: Person
+  /** Another who runs assessments there, and has had no hand in this one. */
+  reviewer: Person
+  /** Heads a unit that the panel marked below the best band in two indicators at least. */
+  secretary: Person
+  unitId: string
+}
+
+const sure = async (desk: Page, name: string | RegExp) => {
+  await desk.getByRole('button', { name }).click()
+  await desk.getByRole('group', { name }).getByRole('button', { name }).click()
+}
+
+/** From settled scores until every unit is told, one of them twice. */
+export async function tellResults(stage: Stage, { office, reviewer, secretary, unitId }: Cast, params: Of): Promise<void> {
+  const { items } = await secretary.call(listAssessed, { params: { organisationId: unitId } })
+  const at = { organisationId: unitId, sessionId: items.find(({ id }) => id === params.assessmentId)?.sessionId ?? '' }
+  const { unitName = '' } = (await office.call(listResults, { params })).items.find(({ sessionId }) => sessionId === at.sessionId) ?? {}
+
+  const desk = await stage.open(office, '/console', { size: 'console' })
+  await desk.getByRole('link', { name: /去反馈/ }).click()
+  await desk.getByRole('row', { name: unitName }).click()
+  await desk.getByLabel('做得好的').fill('防汛抢通时党员都在一线。')
+  await inBothThemes(desk, 'results-telling')
+  await sure(desk, /反馈给这个单位/)
+  await desk.getByRole('row', { name: unitName }).getByText('申诉期内').waitFor()
+  await sure(desk, /按拟好的意见反馈/)
+  await desk.getByText('各单位的结果都确定后才能结束').waitFor()
+
+  const phone = await stage.open(secretary, '/')
+  await phone.getByRole('link', { name: /看结果/ }).click()
+  await phone.getByText('防汛抢通时党员都在一线。').waitFor()
+  await inBothThemes(phone, 'results-own')
+  const own = () => secretary.call(getOwnResult, { params: at })
+  const [line, other] = (await own()).versions[0]?.lines.filter(({ kind, toMend }) => kind === 'RUBRIC' && toMend) ?? []
+  if (line === undefined || other === undefined) throw new Error('the panel marked this unit too well')
+  await phone.getByRole('region', { name: '逐项得分' }).locator('summary', { hasText: line.name }).click()
+  await phone.getByRole('button', { name: '对这一项申诉' }).click()
+  await phone.getByLabel('哪里不对？').fill('连线中断，道班的现场没有看到。')
+  await inBothThemes(phone, 'results-appeal')
+  await phone.getByRole('button', { name: '提出申诉' }).click()
+  await phone.getByText('这一项已经申诉。').waitFor()
+
+  const review = await stage.open(reviewer, '/console', { size: 'console' })
+  await review.getByRole('listitem').filter({ hasText: '考核申诉：待复核' }).getByRole('link').click()
+  await review.getByRole('button', { name: '申诉成立，更正这一项' }).click()
+  await review.getByLabel('这一项改为几分').fill(inPoints(line.weight))
+  await review.getByLabel('为什么？').fill('补看了道班现场，情况属实。')
+  await inBothThemes(review, 'results-review')
+  await review.locator('form').getByRole('button', { name: '申诉成立，更正这一项' }).click()
+  await expect.poll(async () => (await own()).state).toBe('CHANGED')
+  expect(await tellAll(office, params)).toBe(1)
+
+  await phone.reload()
+  await phone.getByText('第2版更正了什么').waitFor()
+  await inBothThemes(phone, 'results-corrected')
+  expect(await stage.keepPaper('反馈意见书', await secretary.call(getOwnResultPaper, { params: at }))).toContain('补看了道班现场')
+  await sure(phone, /没有异议/)
+  await phone.getByText('已确定', { exact: true }).waitFor()
+  await phone.getByRole('listitem').filter({ hasText: other.name }).getByRole('link', { name: '报整改情况' }).click()
+  await phone.getByRole('textbox').fill('书记每季度到道班讲一次党课，第一次已讲。')
+  await phone.getByRole('button', { name: /报整改情况|提交/ }).click()
+  const item = async () => (await own()).mending.find(({ code }) => code === other.code)
+  await expect.poll(item).toMatchObject({ state: 'DONE' })
+  await decide(office, params.organisationId, (await item())?.caseId ?? '', 'verify')
+  await Promise.all([desk, phone, review].map((page) => page.context().close()))
+}
+
+/** The other units have no objection; the office closes and takes the archive, which verifies; every version is counted again. */
+export async function closeYear(stage: Stage, office: Person, params: Of, headOf: (unitId: string) => Person | Promise<Person>) {
+  const { items } = await office.call(listResults, { params })
+  for (const { sessionId } of items.filter(({ state }) => state === 'TOLD')) {
+    const { unitId } = await stage.inside((ctx) =>
+      ctx.get(sql<{ unitId: string }>`select unit_id from assessments.session where id = ${sessionId}`),
+    )
+    await acceptResult(await headOf(unitId), { organisationId: unitId, sessionId })
+  }
+  const desk = await stage.open(office, '/console', { size: 'console' })
+  await desk.getByRole('link', { name: /去结束/ }).click()
+  await sure(desk, '结束考核')
+  const [download] = await Promise.all([desk.waitForEvent('download'), desk.getByRole('button', { name: /下载全部档案/ }).click()])
+  await inBothThemes(desk, 'results-closed')
+  const zip = await readFile(await download.path())
+  expect(faultsOfArchive(readZip(zip), stage.house.services.secrets.signers)).toEqual([])
+  const all = await stage.inside((ctx) => recount(ctx, params.assessmentId))
+  expect(all.length).toBeGreaterThanOrEqual(items.length)
+  for (const { told, counted } of all) expect(told).toEqual(counted)
+  await desk.context().close()
+  return zip
+}
