@@ -50,10 +50,12 @@ interface Story {
   offline?: boolean
   /** It moves the clock by months, and does the jobs of the night itself: left alone they would catch up on every minute. */
   ownClock?: boolean
+  /** Its devices have a camera and a microphone, which Chromium makes up. */
+  cameras?: boolean
 }
 
 /** Opens the house with the demo, its worker running. Call it in `beforeAll`, and `close` in `afterAll`. */
-export async function openFaces({ age = 'today', offline = false, ownClock = false }: Story = {}): Promise<Faces> {
+export async function openFaces({ age = 'today', offline = false, ownClock = false, cameras = false }: Story = {}): Promise<Faces> {
   const admin = inject('adminUrl')
   const { template, keyFile, dist } = inject('demo')
   const name = `faces_${randomBytes(6).toString('hex')}`
@@ -68,7 +70,7 @@ export async function openFaces({ age = 'today', offline = false, ownClock = fal
   await serveFaces(house.app, dist)
   await house.startWorker(!ownClock)
   const url = await house.app.listen({ port: 0, host: '127.0.0.1' })
-  const browser = await launch([], age)
+  const browser = await launch(cameras ? ['--use-fake-device-for-media-stream=fps=15', '--use-fake-ui-for-media-stream'] : [], age)
   const contexts: BrowserContext[] = []
   const refused = new Set<string>()
   const open: Faces['open'] = async (path, { size = 'phone', theme = 'light' } = {}, before) => {

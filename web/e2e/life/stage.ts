@@ -75,8 +75,8 @@ function countHands(): void {
   addEventListener('input', note, how)
 }
 
-export async function openStage(): Promise<Stage> {
-  const faces = await openFaces({ ownClock: true })
+export async function openStage({ cameras = false } = {}): Promise<Stage> {
+  const faces = await openFaces({ ownClock: true, cameras })
   const { house } = faces
   const inside: Stage['inside'] = (work) => transact(house.jobsPool, work)
   const nodeOf = async (id: string) => (await inside((ctx) => findNode(ctx, id))) ?? expect.unreachable(`no organisation ${id}`)
