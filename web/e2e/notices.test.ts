@@ -13,6 +13,8 @@ import { type Faces, openFaces, settled } from './faces.ts'
 
 const home = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
+/** Only an expert has it: assessment/session.ts opens it from 今天 on both faces. */
+const isOfExperts = (address: string) => address.startsWith('/sessions/')
 const ofHeads = '/console/partners'
 const ofStock = '/console/registers?register=stock'
 /** Only a village station has one. */
@@ -90,7 +92,9 @@ test('every address that a notice carries opens a page, on the phone and on the 
   )
   // Of offices only: subsidy.test.ts opens a case from 今天, and the others are opened below.
   const common = addresses().filter((address) => !address.startsWith('/console/cases') && ![ofHeads, ofStock, ofRound].includes(address))
-  const hrefs = common.filter((address) => !isRadar(address) && !isAssessing(address)).map((address) => filled(address, organisationId))
+  const hrefs = common
+    .filter((address) => !isRadar(address) && !isAssessing(address) && !isOfExperts(address))
+    .map((address) => filled(address, organisationId))
   await tellAll(hrefs, accountId)
   await phone.goto(`${faces.url}/notices`)
   await phone.locator('.notice a').first().waitFor()
