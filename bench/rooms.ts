@@ -42,7 +42,9 @@ async function carry(bare: Bare, what: string, { rooms, people, speaking = peopl
     await bare.video.open(room)
     const enter = (n: number) =>
       joinLightly(bare.url, bare.video.grant({ room, person: `p${n}`, name: '', mayPublish: n < people }), n >= speaking)
-    clients.push(...(await Promise.all(Array.from({ length: people + watching }, (_, n) => enter(n)))))
+    // Whoever a machine that is full leaves outside is missing among the pairs.
+    const tried = await Promise.allSettled(Array.from({ length: people + watching }, (_, n) => enter(n)))
+    clients.push(...tried.flatMap((one) => (one.status === 'fulfilled' ? one.value : [])))
   }
   const pairs = rooms * people * (people - 1 + watching)
   const flowing = () => sum(clients.map(({ received }) => [...received.values()].filter(({ picture }) => picture > 0).length))
