@@ -10,8 +10,8 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
+import { entryOfTape } from '#video'
 import { framesOf, joinLightly, type LightClient, shapes } from '../server/test/lightClient.ts'
-import { bytesOf } from '../server/video/media/tape.ts'
 import { type Bare, cameSince, countedBy, openBare } from '../web/e2e/video/bare.ts'
 import { type Conditions, Relay } from '../web/e2e/video/relay.ts'
 import { processorOf } from './meter.ts'
@@ -153,9 +153,9 @@ async function measureHour(): Promise<void> {
   for (let minute = 0; minute < 60; minute++) {
     const entries: Buffer[] = []
     for (let at = minute * 60_000; at < (minute + 1) * 60_000; at += 20) {
-      entries.push(...sound(at).map((packet) => bytesOf({ kind: 'sound', at, packet })))
-      if (at % 200 < 60) entries.push(...large(at).map((packet) => bytesOf({ kind: 'large', at, packet })))
-      if (at % 500 === 0) entries.push(bytesOf({ kind: 'time', at, packet: Buffer.alloc(0) }))
+      entries.push(...sound(at).map((packet) => entryOfTape({ kind: 'sound', at, packet })))
+      if (at % 200 < 60) entries.push(...large(at).map((packet) => entryOfTape({ kind: 'large', at, packet })))
+      if (at % 500 === 0) entries.push(entryOfTape({ kind: 'time', at, packet: Buffer.alloc(0) }))
     }
     await appendFile(tape, Buffer.concat(entries))
   }

@@ -200,6 +200,7 @@ const fieldCharacters = /党|支部|会议|党组|书记|组织生活|组织部|
 function wordsOf(text: string): string[] {
   return text
     .replace(/pg_has_role\([^)]*\)/g, '') // PostgreSQL's own word
+    .replace('onGatheringStateChange', '') // WebRTC's
     .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
     .replace(/([A-Z]+)([A-Z][a-z])/g, '$1 $2')
     .split(/[^A-Za-z]+/)

@@ -1,5 +1,6 @@
 /** A bare page around the connection: it shows what comes, and says what the browser has counted. */
-import { camera, drawing, joinRoom } from '../../shared/video/index.ts'
+import { joinRoom } from '../../shared/video/index.ts'
+import { camera, drawing } from '../../shared/video/sources.ts'
 
 declare global {
   interface Window {

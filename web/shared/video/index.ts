@@ -1,4 +1,2 @@
-/** A page's connection to a video room, whichever engine serves it. */
-export type { Connection, JoinOptions, Person, Source, View } from './connection.ts'
+/** A page's connection to a video room, whichever engine serves it. What it offers: connection.ts; what can be shown: sources.ts. */
 export { joinRoom } from './join.ts'
-export { camera, canShareScreen, drawing, sharedScreen } from './sources.ts'
