@@ -205,7 +205,7 @@ export const getResultPaper = operation({
   summary: { zh: '反馈意见书（PDF）', en: 'The letter that tells a unit its result, as PDF' },
   query: whichVersion,
   returns: z.unknown(),
-  fails: ['BUSY'],
+  fails: ['WRONG_STATE', 'BUSY'],
 })
 
 export const closeAssessment = operation({
@@ -249,7 +249,7 @@ export const getOwnResultPaper = operation({
   summary: { zh: '本组织的反馈意见书（PDF）', en: 'The letter that tells this organisation its result, as PDF' },
   query: whichVersion,
   returns: z.unknown(),
-  fails: ['BUSY'],
+  fails: ['WRONG_STATE', 'BUSY'],
 })
 
 const own = ['own'] as const
@@ -263,7 +263,7 @@ export const acceptResult = operation({
     may: 'decide:case',
     within: 'organisationId',
     afterEnd: true,
-    expect: { ORG_DEPARTMENT: own, COMMITTEE_ADMIN: own, BRANCH_SECRETARY: own },
+    expect: { ORG_DEPARTMENT: own, COMMITTEE_ADMIN: own, BRANCH_SECRETARY: own, AGENCY_HEAD: own },
   },
   params: assessed.params,
   body: z.strictObject({ number: z.int().min(1).max(1000) }),

@@ -192,6 +192,7 @@ const queries: Record<string, Record<string, string>> = {
   'maps.removeBase': { kind: 'TILES' },
   'files.putFile': { name: 'a.png' },
   'assessments.listEvidenceRows': { fact: 'gatherings' },
+  'assessments.listResultRows': { fact: 'gatherings' },
   'assessments.getEvidenceRecord': { gatheringId: randomUUID() },
   'assessments.getEvidencePicture': { gatheringId: randomUUID(), fileId: randomUUID() },
   'reviews.listTalks': { year: '2025' },

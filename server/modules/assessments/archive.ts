@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers'
 import { ZipFile } from 'yazl'
 import { bands } from '#contract/assessments'
 import { fileName, workbook } from '#papers'
-import { cannot, type Context, type Services, sql } from '#platform'
+import { cannot, type Context, outsideTransactions, type Services, sql } from '#platform'
 import { letterName, writeLetter } from './letter.ts'
 import type { Sitting } from './life.ts'
 import { drawsOf, presentDraw } from './panels/draw.ts'
@@ -93,6 +93,7 @@ const overview = (title: string, units: readonly Unit[]) =>
   )
 
 function signed(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime: Date): Promise<Buffer> {
+  outsideTransactions('an archive')
   const all = [...files].toSorted(([a], [b]) => (a < b ? -1 : 1))
   const sums = Buffer.from(all.map(([path, content]) => `${createHash('sha256').update(content).digest('hex')}  ${path}\n`).join(''))
   const { signature, publicKey } = secrets.sign(sums)

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import * as contract from '#contract/results'
 import { handlePaper } from '#papers'
-import { type Context, DomainError, done, handle, type Handled, type Services } from '#platform'
+import { cannot, type Context, DomainError, done, handle, type Handled, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { readArchive } from './archive.ts'
 import { close, obstacleTo } from './closing.ts'
@@ -32,7 +32,12 @@ async function present(ctx: Context, sitting: Sitting, { state, appealUntil }: S
 /** @param number of the version; without, the last */
 async function letterOf(ctx: Context, sitting: Sitting, number?: number) {
   const told = (await versionsOf(ctx, sitting.session)).find(({ feedback }) => feedback.number === (number ?? feedback.number))
-  if (told === undefined) throw new DomainError('NOT_FOUND')
+  if (told === undefined)
+    throw cannot(
+      'WRONG_STATE',
+      '这一版结果还没有反馈，反馈后才有意见书。',
+      'This version has not been told; the letter is there once it is.',
+    )
   return async () => ({ content: await writeLetter(sitting, told), name: letterName(sitting, told) })
 }
 

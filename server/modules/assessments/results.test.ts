@@ -150,7 +150,7 @@ describe('telling', () => {
     ])
     expect(JSON.stringify(items)).not.toMatch(/total|points/)
     expect(await own()).toMatchObject({ versions: [], mending: [] })
-    expect(await secretary.refusal(contract.getOwnResultPaper, { params: atUnit('first') })).toMatchObject({ status: 404 })
+    expect(await secretary.refusal(contract.getOwnResultPaper, { params: atUnit('first') })).toMatchObject({ code: 'WRONG_STATE' })
   })
 
   test('is refused before scores are settled, and when something has changed since the office read it', async () => {

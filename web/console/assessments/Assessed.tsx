@@ -12,7 +12,7 @@ export function Assessed() {
         organisationId={organisationId}
         sessionId={address.get('session')}
         onChoose={(session) => address.set({ session })}
-        toCase={(caseId, words) => <Link href={`/cases?case=${caseId}`}>{words}</Link>}
+        renderCase={(caseId, words) => <Link href={`/cases?case=${caseId}`}>{words}</Link>}
       />
     </div>
   )

@@ -7,7 +7,7 @@ import { closeAssessment, getAssessmentArchive, listResults, resultStates, tellR
 import '../../shared/assessed/results.ts'
 import { callForFile } from '../../shared/client.ts'
 import { showDayOfMonth } from '../../shared/dates.ts'
-import { useLanguage, useT } from '../../shared/i18n.ts'
+import { useLanguage, useT, word } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { useFile } from '../../shared/takeAway.ts'
 import { Ask } from '../field/Ask.tsx'
@@ -34,6 +34,8 @@ const tones = {
   FINAL: 'ok',
 } as const
 
+const markOf = ({ state }: Unit) => <Mark tone={tones[state]}>{word(resultStates.words[state])}</Mark>
+
 export const ResultsPage = () => <WithAssessment>{(chosen) => <Units {...chosen} />}</WithAssessment>
 
 function Units(chosen: Chosen) {
@@ -43,7 +45,7 @@ function Units(chosen: Chosen) {
   const columns: Column<Unit>[] = [
     { key: 'unit', title: t('results.unit'), cell: ({ unitName }) => unitName },
     { key: 'band', title: t('results.band'), cell: ({ band }) => (band === null ? '—' : t(bands.words[band])) },
-    { key: 'state', title: t('results.state'), cell: ({ state }) => <Mark tone={tones[state]}>{t(resultStates.words[state])}</Mark> },
+    { key: 'state', title: t('results.state'), cell: markOf },
     {
       key: 'until',
       title: t('results.until'),

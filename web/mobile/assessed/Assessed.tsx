@@ -18,7 +18,7 @@ export function Assessed() {
           organisationId={post.organisationId}
           sessionId={sessionId}
           onChoose={(id) => go(`/assessed/${id}`, { replace: true })}
-          toCase={(caseId, words, step) => (
+          renderCase={(caseId, words, step) => (
             <Link href={`/cases/${caseId}?of=${post.organisationId}${step ? `&step=${step}` : ''}`}>{words}</Link>
           )}
         />

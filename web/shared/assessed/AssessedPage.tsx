@@ -8,7 +8,7 @@ import { useOperation } from '../query.ts'
 import { OwnSession } from '../sessions/OwnSession.tsx'
 import { Empty, Failed, Loading } from '../states.tsx'
 import { OwnComments } from './Comments.tsx'
-import type { ToCase } from './Feedback.tsx'
+import type { RenderCase } from './Feedback.tsx'
 import { Indicators } from './Indicator.tsx'
 import { Meter } from './Meter.tsx'
 import { OwnResult } from './OwnResult.tsx'
@@ -55,10 +55,10 @@ interface Props {
   /** The newest unless told. */
   sessionId: string | undefined
   onChoose: (sessionId: string) => void
-  toCase: ToCase
+  renderCase: RenderCase
 }
 
-export function AssessedPage({ organisationId, sessionId, onChoose, toCase }: Props) {
+export function AssessedPage({ organisationId, sessionId, onChoose, renderCase }: Props) {
   const t = useT()
   const { data, error, refetch } = useOperation(listAssessed, { params: { organisationId } })
   if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
@@ -90,7 +90,7 @@ export function AssessedPage({ organisationId, sessionId, onChoose, toCase }: Pr
       </header>
       {assessment.sessionState !== 'SETTLED' && <OwnSession params={assessed.params} />}
       <OwnComments {...assessed} />
-      <OwnResult {...assessed} toCase={toCase}>
+      <OwnResult {...assessed} renderCase={renderCase}>
         <Standing {...assessed} />
       </OwnResult>
       {assessment.sessionState === 'SETTLED' && <OwnSession params={assessed.params} />}

@@ -14,7 +14,7 @@ export type Whole = z.output<typeof Result>
 type Scale = z.output<typeof Scheme>
 
 /** A link to a case, on the face one holds. */
-export type ToCase = (caseId: string, words: string, step?: string) => ReactNode
+export type RenderCase = (caseId: string, words: string, step?: string) => ReactNode
 
 /** @param children beside the band */
 export function Outcome({ feedback, scheme, children }: { feedback: Told; scheme: Scale; children?: ReactNode }) {
@@ -103,7 +103,7 @@ export function Lines({ feedback: { lines }, scheme, measured, rows, renderAct }
 
 const appealTones = { ASKED: 'wait', UPHELD: 'ok', REJECTED: 'quiet', WITHDRAWN: 'quiet' }
 
-export function Appeals({ result: { appeals, versions }, toCase }: { result: Whole; toCase?: ToCase }) {
+export function Appeals({ result: { appeals, versions }, renderCase }: { result: Whole; renderCase?: RenderCase }) {
   const [t, language] = [useT(), useLanguage()]
   if (appeals.length === 0) return null
   return (
@@ -118,7 +118,7 @@ export function Appeals({ result: { appeals, versions }, toCase }: { result: Who
             {reason !== null && <p className="prose follows">{reason}</p>}
             {dueOn !== null && (
               <p>
-                {t('results.decidedBy', { day: showDay(dueOn, language) })} {toCase?.(caseId, t('results.openCase'))}
+                {t('results.decidedBy', { day: showDay(dueOn, language) })} {renderCase?.(caseId, t('results.openCase'))}
               </p>
             )}
           </li>
@@ -132,10 +132,10 @@ interface MendingProps {
   items: readonly z.output<typeof Mending>[]
   ofLastYear?: boolean
   /** Where the reader is the one who reports. */
-  toCase?: ToCase
+  renderCase?: RenderCase
 }
 
-export function ToMend({ items, ofLastYear = false, toCase }: MendingProps) {
+export function ToMend({ items, ofLastYear = false, renderCase }: MendingProps) {
   const t = useT()
   const title = t(ofLastYear ? 'results.lastYear' : 'results.mending')
   if (items.length === 0) return null
@@ -149,11 +149,11 @@ export function ToMend({ items, ofLastYear = false, toCase }: MendingProps) {
             <span className={state === 'VERIFIED' ? 'flag ok' : 'flag wait'}>{t(mendingStates.words[state])}</span>
             <p className="quiet">{t(problem)}</p>
             {stands !== null && <p className="prose follows">{t(stands)}</p>}
-            {caseId !== null && state === 'OPEN' && toCase && <p>{toCase(caseId, t('results.report'), 'finish')}</p>}
+            {caseId !== null && state === 'OPEN' && renderCase && <p>{renderCase(caseId, t('results.report'), 'finish')}</p>}
           </li>
         ))}
       </ul>
-      {toCase && items.some(({ caseId }) => caseId === null) && <p className="quiet">{t('results.byRecords')}</p>}
+      {renderCase && items.some(({ caseId }) => caseId === null) && <p className="quiet">{t('results.byRecords')}</p>}
     </section>
   )
 }

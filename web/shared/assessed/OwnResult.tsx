@@ -14,7 +14,7 @@ import { useAction, useOperation } from '../query.ts'
 import { useSession } from '../session.tsx'
 import { Failed, Loading } from '../states.tsx'
 import { useFile } from '../takeAway.ts'
-import { Appeals, Lines, Outcome, type ToCase, ToMend, type Whole, Words } from './Feedback.tsx'
+import { Appeals, Lines, Outcome, type RenderCase, ToMend, type Whole, Words } from './Feedback.tsx'
 
 type Params = {
   organisationId: string
@@ -117,19 +117,19 @@ function Letters({ params, result: { versions } }: { params: Params; result: Who
 interface Props {
   assessment: z.output<typeof Assessment>
   params: Params
-  toCase: ToCase
+  renderCase: RenderCase
   /** How the unit stands, until it is told. */
   children: ReactNode
 }
 
-export function OwnResult({ assessment: { scheme }, params, toCase, children }: Props) {
+export function OwnResult({ assessment: { scheme }, params, renderCase, children }: Props) {
   const [t, language] = [useT(), useLanguage()]
   const { post } = useSession()
   const { data: result, error, refetch } = useOperation(getOwnResult, { params })
   if (result === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
   const { state, appealUntil, appeals, measured } = result
   const [told] = result.versions
-  const lastYear = <ToMend items={result.lastYear} ofLastYear toCase={toCase} />
+  const lastYear = <ToMend items={result.lastYear} ofLastYear renderCase={renderCase} />
   if (told === undefined)
     return (
       <>
@@ -151,7 +151,7 @@ export function OwnResult({ assessment: { scheme }, params, toCase, children }: 
         <Words feedback={told} />
         <Letters params={params} result={result} />
       </section>
-      <Appeals result={result} toCase={toCase} />
+      <Appeals result={result} renderCase={renderCase} />
       <section className="card" aria-label={t('results.lines')}>
         <h2>{t('results.lines')}</h2>
         <p className="quiet">
@@ -174,7 +174,7 @@ export function OwnResult({ assessment: { scheme }, params, toCase, children }: 
         />
         {state === 'TOLD' && post !== null && holds(post.role, 'decide:case', true) && <Accept params={params} number={number} />}
       </section>
-      <ToMend items={result.mending} toCase={toCase} />
+      <ToMend items={result.mending} renderCase={renderCase} />
       {lastYear}
     </>
   )
