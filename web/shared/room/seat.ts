@@ -68,7 +68,10 @@ export function useSeat(seat: Seat) {
   const act: Here['act'] = (operation, given) => {
     setProblem(undefined)
     return call(operation, atSeat<typeof operation>(seat, given))
-      .catch((refused: Problem) => void setProblem(refused))
+      .catch((refused: Problem) => {
+        setProblem(refused)
+        return undefined
+      })
       .finally(() => void refetch())
   }
   return { room, error, line, act, problem }
