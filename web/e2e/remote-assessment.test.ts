@@ -2,7 +2,7 @@
  * Story 3, the highway bureau's year end in one run: the scheme, six panels, sixteen sessions in one working day, results, an appeal, a rectification, the
  * secretaries' reports, the archive. The chapters are in assessment/; the clock is moved on from session to session.
  */
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { getGrant, getRoomRecord } from '#contract/rooms'
 import { demoId } from '#organisations'
 import { setClock } from '#platform'
@@ -44,7 +44,8 @@ async function sitLightly(stage: Stage, { at, experts, secretary }: Cast) {
 /** Its time is over: marks, calibration, the chair's last word. @param n which session it is, so that units differ */
 async function finish({ at, chair, experts }: Cast, n: number): Promise<void> {
   await takeSessionStep(chair, at, 'END')
-  for (const [place, expert] of experts.entries()) await giveAllMarks(expert, at, (_code, line) => 9400 - 450 * (n % 5) - 130 * place + 75 * line)
+  for (const [place, expert] of experts.entries())
+    await giveAllMarks(expert, at, (_code, line) => 9400 - 450 * (n % 5) - 130 * place + 75 * line)
   await settleMarks(experts, at)
 }
 
@@ -64,41 +65,38 @@ async function holdFirst(stage: Stage, office: Person, params: OfAssessment, [li
 
 test('the highway bureau assesses its 16 prefectures in one working day', { timeout: 900_000 }, async () => {
   const stage = await openStage({ cameras: true })
-  try {
-    const year = Number(stage.today().slice(0, 4))
-    const signedIn = () => stage.named('赵建军', 'COMMITTEE_ADMIN')
-    const secretaryOf = (unitId: string) => holderOf(stage, 'BRANCH_SECRETARY', unitId)
-    const params = await makeScheme(stage, { office: await signedIn(), secretaryOf }, organisationId)
-    const { day, units } = await drawAndSchedule(stage, await signedIn(), params)
-    expect(new Set(units.map(({ panel }) => panel)).size).toBe(6)
-    expect(units.map(({ announced }) => dayOf(new Date(announced?.start ?? '')))).toEqual(Array.from({ length: 16 }, () => day))
+  onTestFinished(() => stage.close())
+  const year = Number(stage.today().slice(0, 4))
+  const signedIn = () => stage.named('赵建军', 'COMMITTEE_ADMIN')
+  const secretaryOf = (unitId: string) => holderOf(stage, 'BRANCH_SECRETARY', unitId)
+  const params = await makeScheme(stage, { office: await signedIn(), secretaryOf }, organisationId)
+  const { day, units } = await drawAndSchedule(stage, await signedIn(), params)
+  expect(new Set(units.map(({ panel }) => panel)).size).toBe(6)
+  expect(units.map(({ announced }) => dayOf(new Date(announced?.start ?? '')))).toEqual(Array.from({ length: 16 }, () => day))
 
-    await stage.passTo(day)
-    const times = [...Map.groupBy(units, ({ announced }) => Date.parse(announced?.start ?? ''))].toSorted(([a], [b]) => a - b)
-    let first: Cast | undefined
-    for (const [n, [begins, together]] of times.entries()) {
-      setClock(new Date(begins + (n === 0 ? 7 * minute : 0)))
-      const casts = await Promise.all(together.map((unit) => castOf(stage, unit)))
-      first ??= casts[0]
-      if (n === 0) expect(casts).toHaveLength(4)
-      else for (const { chair, at } of casts) await takeSessionStep(chair, at, 'BEGIN')
-      const running = n === 0 ? await holdFirst(stage, await signedIn(), params, casts) : casts
-      setClock(new Date(begins + 90 * minute))
-      for (const [room, cast] of running.entries()) await finish(cast, 4 * n + room)
-    }
-    expect(stage.today()).toBe(day)
-    const office = await signedIn()
-    const { hours } = await readPanels(office, params)
-    expect(hours).toMatchObject({ scheduled: { days: 1, hours: 120 }, held: { days: 1 }, former: [{ days: 11 }, { days: 4 }] })
-
-    const { unitId, experts } = first ?? expect.unreachable('no session')
-    const secretary = await secretaryOf(unitId)
-    const reviewer = await stage.signIn('COMMITTEE_ADMIN', await stage.nodeOf(organisationId), { name: '傅立群' })
-    await tellResults(stage, { office, reviewer, secretary, unitId }, params)
-    const voters = await Promise.all(experts.map(({ accountId }) => holderOf(stage, 'MEMBER', accountId)))
-    await appraise(stage, { office, secretary, voters }, params, year)
-    await closeYear(stage, office, params, secretaryOf)
-  } finally {
-    await stage.close()
+  await stage.passTo(day)
+  const times = [...Map.groupBy(units, ({ announced }) => Date.parse(announced?.start ?? ''))].toSorted(([a], [b]) => a - b)
+  let first: Cast | undefined
+  for (const [n, [begins, together]] of times.entries()) {
+    setClock(new Date(begins + (n === 0 ? 7 * minute : 0)))
+    const casts = await Promise.all(together.map((unit) => castOf(stage, unit)))
+    first ??= casts[0]
+    if (n === 0) expect(casts).toHaveLength(4)
+    else for (const { chair, at } of casts) await takeSessionStep(chair, at, 'BEGIN')
+    const running = n === 0 ? await holdFirst(stage, await signedIn(), params, casts) : casts
+    setClock(new Date(begins + 90 * minute))
+    for (const [room, cast] of running.entries()) await finish(cast, 4 * n + room)
   }
+  expect(stage.today()).toBe(day)
+  const office = await signedIn()
+  const { hours } = await readPanels(office, params)
+  expect(hours).toMatchObject({ scheduled: { days: 1, hours: 120 }, held: { days: 1 }, former: [{ days: 11 }, { days: 4 }] })
+
+  const { unitId, experts } = first ?? expect.unreachable('no session')
+  const secretary = await secretaryOf(unitId)
+  const reviewer = await stage.signIn('COMMITTEE_ADMIN', await stage.nodeOf(organisationId), { name: '傅立群' })
+  await tellResults(stage, { office, reviewer, secretary, unitId }, params)
+  const voters = await Promise.all(experts.map(({ accountId }) => holderOf(stage, 'MEMBER', accountId)))
+  await appraise(stage, { office, secretary, voters }, params, year)
+  await closeYear(stage, office, params, secretaryOf)
 })
