@@ -58,7 +58,7 @@ const promises: Plugin = {
                 part.type === 'Property' &&
                 part.key.type === 'Identifier' &&
                 schemas.has(part.key.name) &&
-                part.value.type === 'CallExpression'
+                part.value.type !== 'ObjectExpression'
               )
                 changes.push([part.start, part.end, '...{}'])
           changes.push([init.end, init.end, '))()'])

@@ -100,8 +100,14 @@ function wordsOf(name: string): string {
 /** The forbidden words in a name. */
 const found = (name: string): string[] => forbiddenWords.filter((word) => ` ${wordsOf(name)} `.includes(` ${word} `))
 
+/** Once a year experts score a unit, and its indicators have points (docs/adr/0041-assessment.md). No person has any, and a rank is forbidden there too. */
+const ofUnits =
+  /^(assessments\.|(zh|en)\/(schemes?|sessions|results|assessments)\.json)(?!.*(secretary|voter|apprais|MyWords|Comment)).* › (scores?|points)$/i
+
 const judge = (names: Iterable<readonly [where: string, name: string]>): string[] =>
-  [...names].flatMap(([where, name]) => found(name).map((word) => `${where} › ${word}`)).filter((finding) => !allowed.has(finding))
+  [...names]
+    .flatMap(([where, name]) => found(name).map((word) => `${where} › ${word}`))
+    .filter((finding) => !allowed.has(finding) && !ofUnits.test(finding))
 
 test('in no table and no column', () => {
   // The dictionary is as the database is: a test of its own compares them.
