@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Scheme } from '#contract/assessments'
 import { type FactQuery, type FactRows, factsIn, type UnitStanding } from '#contract/facts'
-import { type Context, DomainError, wrongCursor } from '#platform'
+import { type Context, wrong, wrongCursor } from '#platform'
 import { fullMarks, type Measured, reckon } from '#rules'
 import { recordsOf } from './facts.ts'
 import { compile, type Figures, Mistake } from './formula.ts'
@@ -51,7 +51,7 @@ export async function standingOf(ctx: Context, assessment: Assessment, session: 
   return { measured, isFrozen: session.measured !== null, reckoning: reckon(assessment.scheme, measured, [], whenOf(assessment)) }
 }
 
-/** The rows of a fact as the records are now: what lacks first, then by day. @throws DomainError NOT_FOUND for one that the scheme does not read */
+/** The rows of a fact as the records are now: what lacks first, then by day. @throws DomainError INVALID for one that the scheme does not read */
 export async function listFactRows(
   ctx: Context,
   { scheme, year }: Assessment,
@@ -59,7 +59,8 @@ export async function listFactRows(
   { fact, cursor = '0', limit }: z.output<typeof FactQuery>,
 ): Promise<z.output<typeof FactRows>> {
   if (!/^\d{1,7}$/.test(cursor)) throw wrongCursor()
-  if (!factsOf(scheme).includes(fact)) throw new DomainError('NOT_FOUND')
+  if (!factsOf(scheme).includes(fact))
+    throw wrong('INVALID', 'query.fact', '这个方案不看这项记录。', 'This scheme does not read that fact.')
   const rows = (await recordsOf(ctx, path, year)(fact)).toSorted((a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day))
   const end = Number(cursor) + limit
   const items = rows.slice(Number(cursor), end).map(({ kinds: _kinds, ...row }) => row)

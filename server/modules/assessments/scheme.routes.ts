@@ -1,6 +1,6 @@
 import type { ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/schemes'
-import { DomainError, done, handle, type Handled, sql } from '#platform'
+import { DomainError, done, handle, type Handled, sql, wrong } from '#platform'
 import { meterOf } from './burden.ts'
 import { answerComment, comment, ownComments } from './comments.ts'
 import { faultsOf } from './faults.ts'
@@ -19,8 +19,11 @@ export const schemeRoutes = (): Handled[] => [
   }),
   handle(contract.getSchemeEdition, async (ctx, { node, params, query }) => {
     const { county, id } = await getAssessment(ctx, node, params.assessmentId)
-    return ctx.get(sql<ReturnsOf<typeof contract.getSchemeEdition>>`
+    const edition = await ctx.find(sql<ReturnsOf<typeof contract.getSchemeEdition>>`
       select title, scheme from assessments.edition where county = ${county} and assessment_id = ${id} and number = ${query.number}`)
+    if (edition === undefined)
+      throw wrong('INVALID', 'query.number', `方案没有第${query.number}版。`, `The scheme has no version ${query.number}.`)
+    return edition
   }),
   handle(contract.simulateScheme, (ctx, { node, params, body }) => simulate(ctx, node, params.assessmentId, body.edition)),
   handle(contract.consultOnScheme, (ctx, { node, params, body }) => consult(ctx, node, params.assessmentId, body.edition)),

@@ -287,7 +287,7 @@ describe('the records', () => {
       '07-01 false',
     ])
     expect(await second.refusal(contract.listUnitRows, { params: at, query: { fact: 'admissions' } }), 'not of the scheme').toMatchObject({
-      status: 404,
+      status: 400,
     })
   })
 
