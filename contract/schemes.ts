@@ -3,7 +3,23 @@ import { z } from 'zod'
 import { assessed, assessing, Assessment, bands, Reckoning, Scheme } from './assessments.ts'
 import { FactQuery, FactRows, UnitStanding } from './facts.ts'
 import { operation } from './operation.ts'
+import { vocabulary } from './vocabulary.ts'
 import { Day, Done, Id, idParams, line, Sentence } from './words.ts'
+
+export const schemeSources = vocabulary({
+  FORMER: { zh: '照上一年的方案起草', en: 'Draft from the last scheme' },
+  STANDARD: { zh: '照通用方案起草', en: 'Draft from the standard scheme' },
+})
+
+/** What is to be done next, as it stands on the button. */
+export const schemeSteps = vocabulary({
+  MEND: { zh: '修改方案', en: 'Mend the scheme' },
+  SIMULATE: { zh: '试算', en: 'Simulate' },
+  CONSULT: { zh: '征求意见', en: 'Ask for comments' },
+  ANSWER: { zh: '答复意见', en: 'Answer comments' },
+  WAIT: { zh: '等各单位回复', en: 'Wait for the units' },
+  PUBLISH: { zh: '发布方案', en: 'Publish the scheme' },
+})
 
 /** Why a scheme cannot be published. */
 export const SchemeFault = z.object({
@@ -63,7 +79,7 @@ export const SchemeWork = z.object({
   commentsUntil: Day.nullable(),
   comments: z.array(SchemeComment),
   /** What is to be done next, and why; null once it is published. */
-  next: z.object({ step: z.enum(['MEND', 'SIMULATE', 'CONSULT', 'ANSWER', 'WAIT', 'PUBLISH']), says: Sentence }).nullable(),
+  next: z.object({ step: z.enum(schemeSteps), says: Sentence }).nullable(),
   meter: BurdenMeter,
 })
 
@@ -75,7 +91,7 @@ export const draftAssessment = operation({
     zh: '起草一年的考核：照上一年的方案，或照通用方案',
     en: 'Draft the assessment of a year, from the scheme before or from the standard one',
   },
-  body: z.strictObject({ year: z.int().min(2000).max(2199), from: z.enum(['FORMER', 'STANDARD']) }),
+  body: z.strictObject({ year: z.int().min(2000).max(2199), from: z.enum(schemeSources) }),
   returns: SchemeWork,
   fails: ['ID_TAKEN', 'YEAR_TAKEN', 'NO_FORMER'],
 })

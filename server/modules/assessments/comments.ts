@@ -1,7 +1,7 @@
 /** The period in which units say what they think of a scheme, and the office answers each. Source: ASSESS-COMMENTS. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { holds, roleNames } from '#contract/roles'
-import type * as contract from '#contract/schemes'
+import * as contract from '#contract/schemes'
 import {
   cannot,
   type Context,
@@ -158,19 +158,12 @@ async function ofUnit(ctx: Context, unit: Node): Promise<Waiting[]> {
   }))
 }
 
-const acts = {
-  MEND: { zh: '修改方案', en: 'Mend the scheme' },
-  SIMULATE: { zh: '试算', en: 'Simulate' },
-  ANSWER: { zh: '答复意见', en: 'Answer comments' },
-  PUBLISH: { zh: '发布方案', en: 'Publish the scheme' },
-}
-
 async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
   const open = await ctx.query(sql<Assessment>`
     select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and state = 'CONSULTING'`)
   return (await Promise.all(open.map((each) => workOn(ctx, each)))).flatMap(({ assessment: { id, title }, next }) => {
     if (next === null || next.step === 'WAIT' || next.step === 'CONSULT') return []
-    const act = acts[next.step]
+    const act = contract.schemeSteps.words[next.step]
     const what = { zh: `${title}：${act.zh}`, en: `${title}: ${act.en}` }
     const href = `/console/scheme?assessment=${id}`
     return [{ key: `assessments scheme ${id}`, kind: 'assessments.scheme', title: what, note: next.says, act, href, due: null }]

@@ -71,7 +71,7 @@ export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, or
   await desk.getByLabel('采纳还是不采纳，为什么？').fill('今年的公式已经允许少一次；确有困难的可以申请例外。')
   await inBothThemes(desk, 'assessment-scheme-comments')
   await press('答复')
-  await press('发布')
+  await press('发布方案')
   await desk.getByText('方案已发布').waitFor()
   await Promise.all([desk, phone].map((page) => page.context().close()))
   return params

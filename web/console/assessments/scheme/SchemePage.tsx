@@ -2,7 +2,16 @@
 import { Button } from 'antd'
 import { useRef, useState } from 'react'
 import { listAssessments } from '#contract/assessments'
-import { consultOnScheme, draftAssessment, getScheme, publishScheme, putScheme, simulateScheme } from '#contract/schemes'
+import {
+  consultOnScheme,
+  draftAssessment,
+  getScheme,
+  publishScheme,
+  putScheme,
+  schemeSources,
+  schemeSteps,
+  simulateScheme,
+} from '#contract/schemes'
 import { Meter } from '../../../shared/assessed/Meter.tsx'
 import { call } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
@@ -56,11 +65,11 @@ function Begin() {
       />
       {hasFormer && (
         <Button type="primary" disabled={busy} onClick={() => begin('FORMER')}>
-          {t('schemes.begin.former')}
+          {t(schemeSources.words.FORMER)}
         </Button>
       )}
       <Button type={hasFormer ? 'default' : 'primary'} disabled={busy} onClick={() => begin('STANDARD')}>
-        {t('schemes.begin.standard')}
+        {t(schemeSources.words.STANDARD)}
       </Button>
       <Refusal problem={problem} />
     </div>
@@ -96,7 +105,7 @@ function Next({ work: { next, edition, assessment }, params }: Props) {
               )
             }
           >
-            {t(`schemes.next.act.${step}`)}
+            {t(schemeSteps.words[step])}
           </Button>
         )}
       </div>
