@@ -165,7 +165,7 @@ async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
     if (next === null || next.step === 'WAIT' || next.step === 'CONSULT') return []
     const act = contract.schemeSteps.words[next.step]
     const what = { zh: `${title}：${act.zh}`, en: `${title}: ${act.en}` }
-    const href = `/console/scheme?assessment=${id}`
+    const href = `/console/scheme?assessment=${id}` + (next.step === 'ANSWER' ? '&part=comments' : '')
     return [{ key: `assessments scheme ${id}`, kind: 'assessments.scheme', title: what, note: next.says, act, href, due: null }]
   })
 }

@@ -155,7 +155,7 @@ function useSave({ work, params }: Props, draft: Draft<Typed>) {
 
 function Scheme({ work, params }: Props) {
   const [t, address] = [useT(), useAddress()]
-  const { assessment, edition, units, comments, next } = work
+  const { assessment, edition, units, comments } = work
   const { title, scheme, state } = assessment
   const isLocked = state === 'BEGUN' || state === 'CLOSED'
   const unitIds = units.filter(({ isChosen }) => isChosen).map(({ id }) => id)
@@ -165,9 +165,7 @@ function Scheme({ work, params }: Props) {
   const whole = useRef<HTMLDivElement>(null)
   useSaveKey(whole, save.run)
   const waiting = comments.filter(({ text, answer }) => text !== null && answer === null).length
-  // Whoever came to answer stays with the comments after the last one.
-  const [first] = useState(next?.step === 'ANSWER' ? 'comments' : 'indicators')
-  const part = parts.find((each) => each === address.get('part')) ?? first
+  const part = parts.find((each) => each === address.get('part')) ?? 'indicators'
   const links = parts.map((key) => ({
     key,
     href: `/scheme?assessment=${assessment.id}&part=${key}`,
