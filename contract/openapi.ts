@@ -41,6 +41,7 @@ const tags: JsonObject[] = [
   { name: 'maps', description: '地图 / Maps' },
   { name: 'stations', description: '服务站和排队 / Stations and their queues' },
   { name: 'rooms', description: '视频呼叫和视频会议室 / Video calls and rooms' },
+  { name: 'assessments', description: '年终考核和述职评议 / Year-end assessment, and the appraisal of secretaries' },
   { name: 'sync', description: '离线办理与同步 / Working without a network' },
   { name: 'partners', description: '系统对接、Open311、开放数据 / Systems of others, Open311, open data' },
   { name: 'certificates', description: '证照：核验、补发、撤销 / Certificates: verified, issued again, taken back' },

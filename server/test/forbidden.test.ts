@@ -102,7 +102,7 @@ const found = (name: string): string[] => forbiddenWords.filter((word) => ` ${wo
 
 /** Once a year experts score a unit, and its indicators have points (docs/adr/0041-assessment.md). No person has any, and a rank is forbidden there too. */
 const ofUnits =
-  /^(assessments\.|(zh|en)\/(schemes?|sessions|results|assessments)\.json)(?!.*(secretary|voter|apprais|MyWords|Comment)).* › (scores?|points)$/i
+  /^(assessments\.|(zh|en)\/(schemes?|sessions|results)\.json)(?!.*(secretary|voter|apprais|MyWords|Comment)).* › (scores?|points)$/i
 
 const judge = (names: Iterable<readonly [where: string, name: string]>): string[] =>
   [...names]

@@ -37,15 +37,15 @@ export function WithAssessment({ children, tools, first }: Props) {
         const assessment = items.find(({ id }) => id === address.get('assessment')) ?? items[0]
         if (assessment === undefined)
           return (
-            <Empty text={t('assessments.none')}>
-              {first ?? <Link href={pathTo(organisationId, 'scheme')}>{t('assessments.draft')}</Link>}
+            <Empty text={t('chosen.none')}>
+              {first ?? <Link href={pathTo(organisationId, 'scheme')}>{t('chosen.draft')}</Link>}
             </Empty>
           )
         return (
           <div className="page stack" key={assessment.id}>
             <div className="toolbar">
               <Choice
-                aria-label={t('assessments.which')}
+                aria-label={t('chosen.which')}
                 value={assessment.id}
                 options={items.map(({ id }) => id)}
                 nameOf={(each) => items.find(({ id }) => id === each)?.title ?? ''}

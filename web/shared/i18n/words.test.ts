@@ -31,7 +31,7 @@ const files = [
   'dues',
   'sessions',
   'panels',
-  'assessments',
+  'chosen',
   'schemes',
 ]
 
