@@ -44,8 +44,6 @@ const codes: readonly (readonly string[])[] = [
   ['RUNNING', 'OPEN', 'LOCKING', 'LOCKED'],
   ['WAITING', 'WORKING', 'READY', 'FAILED'],
   ['MINE', 'THEIRS'],
-  ['FORMER', 'STANDARD'],
-  ['MEND', 'SIMULATE', 'CONSULT', 'ANSWER', 'WAIT', 'PUBLISH'],
   ['NONE', 'OPEN', 'CAST'],
   ['OPEN', 'ENDED', 'REMOVED'],
   ['RINGING', 'ANSWERED', 'DECLINED', 'MISSED'],

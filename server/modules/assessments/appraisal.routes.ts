@@ -41,7 +41,10 @@ export function appraisalRoutes(services: Services): Handled[] {
     const { state, focus, meetsOn } = stored
     const votes = voter !== undefined && state === 'DURING'
     return {
-      ...{ state, focus, meetsOn, organisationName: assessment.organisationName },
+      state,
+      focus,
+      meetsOn,
+      organisationName: assessment.organisationName,
       report: report === undefined ? null : state === 'TOLD' ? report : untold(report),
       heard: votes ? reports.map(({ memberId, name, unitName, facts, words }) => ({ memberId, name, unitName, facts, words })) : [],
       ballot: voter?.boxId ? 'CAST' : votes ? 'OPEN' : 'NONE',

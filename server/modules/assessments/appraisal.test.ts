@@ -29,7 +29,9 @@ beforeAll(async () => {
     const { id: unitId, name: unitName, path } = home.node('乙村党支部')
     await ctx.query(
       insert('assessments.session', {
-        ...{ county: town.county, id: randomUUID(), assessmentId: planted.assessmentId },
+        county: town.county,
+        id: randomUUID(),
+        assessmentId: planted.assessmentId,
         unitId,
         unitName,
         path,

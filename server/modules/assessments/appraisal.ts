@@ -97,7 +97,11 @@ export async function show(ctx: Context, boxes: Boxes, assessment: Assessment): 
   // A secretary who also works at the office learns what is said of them when the others do.
   const isUntold = ({ memberId }: Report) => memberId === ctx.account.subjectId && state !== 'TOLD'
   return {
-    ...{ state, focus, meetsOn, version, organisationName: assessment.organisationName },
+    state,
+    focus,
+    meetsOn,
+    version,
+    organisationName: assessment.organisationName,
     reports: (await reportsOf(ctx, assessment)).map((report) => (isUntold(report) ? untold(report) : report)),
     without: state === 'BEFORE' ? (await secretariesOf(ctx, assessment)).without : [],
     voters: voters.map(({ id, name }) => ({ id, name, hasAccount: accounts.has(id) })),

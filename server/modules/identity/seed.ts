@@ -80,7 +80,9 @@ async function addHighways(ctx: Context, { identity, secrets }: Services): Promi
   )
   const posts = await Promise.all(
     offices.map(async (office) => {
-      const people = (await listPhones(ctx, secrets, new Scope(office.path))).filter(({ phone }) => told.every((one) => one.phone !== phone))
+      const people = (await listPhones(ctx, secrets, new Scope(office.path))).filter(({ phone }) =>
+        told.every((one) => one.phone !== phone),
+      )
       const secretary = people.find(({ memberId }) => seats.some((seat) => seat.memberId === memberId))
       const held = ({ memberId, organisationId, name, phone }: (typeof people)[number], role: Role) => ({
         accountId: demoId('account', memberId),

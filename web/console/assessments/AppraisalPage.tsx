@@ -31,6 +31,7 @@ import { type Chosen, WithAssessment } from './Chosen.tsx'
 
 type Held = z.output<typeof Appraisal>
 type Report = Held['reports'][number]
+type Band = (typeof bands)[number]
 type Paper = Record<string, z.output<typeof BandVotes>>
 interface Props {
   params: Chosen['params']
@@ -110,23 +111,25 @@ function Running({ params, held }: Props) {
   const isWritten = (text: string) => (
     <Mark tone={text === '' ? 'calm' : 'ok'}>{t(text === '' ? 'appraisal.unwritten' : 'appraisal.written')}</Mark>
   )
+  const tally = (band: Band, { memberId, name, votes }: Report) =>
+    state === 'DURING' ? (
+      <InputNumber
+        aria-label={`${name} ${t(bands.words[band])}`}
+        min={0}
+        precision={0}
+        controls={false}
+        size="small"
+        value={paper?.[memberId]?.[band] ?? null}
+        onChange={(count) => setPaper({ ...paper, [memberId]: { ...noVotes, ...paper?.[memberId], [band]: count ?? 0 } })}
+      />
+    ) : (
+      (votes?.[band] ?? '—')
+    )
   const tallies = bands.map((band) => ({
     key: band,
     title: t(bands.words[band]),
     number: true,
-    cell: ({ memberId, name, votes }: Report) =>
-      state !== 'DURING' ? (
-        (votes?.[band] ?? '—')
-      ) : (
-        <label>
-          <InputNumber
-            aria-label={`${name} ${t(bands.words[band])}`}
-            {...{ min: 0, precision: 0, controls: false, size: 'small' }}
-            value={paper?.[memberId]?.[band] ?? null}
-            onChange={(count) => setPaper({ ...paper, [memberId]: { ...noVotes, ...paper?.[memberId], [band]: count ?? 0 } })}
-          />
-        </label>
-      ),
+    cell: (report: Report) => tally(band, report),
   }))
   const columns: Column<Report>[] = [
     { key: 'unit', title: t('appraisal.unit'), cell: ({ unitName }) => unitName },

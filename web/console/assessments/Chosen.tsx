@@ -36,11 +36,7 @@ export function WithAssessment({ children, tools, first }: Props) {
       {({ items }) => {
         const assessment = items.find(({ id }) => id === address.get('assessment')) ?? items[0]
         if (assessment === undefined)
-          return (
-            <Empty text={t('chosen.none')}>
-              {first ?? <Link href={pathTo(organisationId, 'scheme')}>{t('chosen.draft')}</Link>}
-            </Empty>
-          )
+          return <Empty text={t('chosen.none')}>{first ?? <Link href={pathTo(organisationId, 'scheme')}>{t('chosen.draft')}</Link>}</Empty>
         return (
           <div className="page stack" key={assessment.id}>
             <div className="toolbar">

@@ -79,7 +79,7 @@ export function Rows<Row>({ label, columns, rows, idOf, openId, onOpen, more }: 
                 data-opens={onOpen ? '' : undefined}
                 onFocus={() => setActiveId(id)}
                 onClick={(event) => {
-                  if (!(event.target as HTMLElement).closest('a, button, label')) onOpen?.(row)
+                  if (!(event.target as HTMLElement).closest('a, button, label, input')) onOpen?.(row)
                 }}
               >
                 {columns.map((column) => (
