@@ -84,7 +84,7 @@ export const putAppraisal = operation({
     version: Version.optional(),
   }),
   returns: Appraisal,
-  fails: ['WRONG_STATE', 'STALE_VERSION'],
+  fails: ['WRONG_STATE', 'STALE_VERSION', 'SAME_PERSON'],
 })
 
 export const putComment = operation({

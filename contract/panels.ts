@@ -126,6 +126,7 @@ const Replacement = z.object({
   unitId: Id,
   leftId: Id,
   at: Moment,
+  /** Empty until somebody is drawn. */
   seed: z.string(),
   among: DrawAsked.shape.experts,
   field: z.string().nullable(),
@@ -208,7 +209,7 @@ export const putExpert = operation({
   params: of('accountId'),
   body: Answer.extend({ fields: z.array(Field).max(expertFields.length).optional() }),
   returns: Followed,
-  fails: ['WRONG_STATE'],
+  fails: ['WRONG_STATE', 'SAME_PERSON', 'POSTS_SEPARATE'],
 })
 
 export const putConflict = operation({
@@ -223,7 +224,7 @@ export const putConflict = operation({
   params: of('accountId', 'unitId'),
   body: Declared,
   returns: Followed,
-  fails: ['WRONG_STATE'],
+  fails: ['WRONG_STATE', 'SAME_PERSON', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const fillSeats = operation({

@@ -242,7 +242,7 @@ export const giveMarks = operation({
   offline: true,
   body: z.strictObject({ marks: byIndicator(Points), reasons: byIndicator(text(300)).default({}) }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'ALREADY_GIVEN', 'REASON_NEEDED', 'WENT_ON_WITHOUT'],
+  fails: [...whileOpen, 'WRONG_STATE', 'ALREADY_GIVEN', 'REASON_NEEDED', 'WENT_ON_WITHOUT', 'SAME_PERSON'],
 })
 
 export const putSessionNote = operation({
@@ -268,7 +268,7 @@ export const calibrateMark = operation({
   params: idParams('organisationId', 'sessionId', 'changeId'),
   body: z.strictObject({ code: IndicatorCode, mark: Points, reason: line(300) }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'WENT_ON_WITHOUT', 'ID_TAKEN', 'TOO_MANY_CHANGES'],
+  fails: [...whileOpen, 'WRONG_STATE', 'WENT_ON_WITHOUT', 'ID_TAKEN', 'TOO_MANY_CHANGES', 'SAME_PERSON'],
 })
 
 export const settleSession = operation({
@@ -280,7 +280,7 @@ export const settleSession = operation({
   /** As the chair saw it. */
   body: z.strictObject({ version: Version }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'REASON_NEEDED', 'STALE_VERSION', 'WENT_ON_WITHOUT'],
+  fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'REASON_NEEDED', 'STALE_VERSION', 'WENT_ON_WITHOUT', 'SAME_PERSON'],
 })
 
 export const listProgress = operation({
@@ -304,7 +304,7 @@ export const goOnWithout = operation({
   params: idParams('organisationId', 'assessmentId', 'sessionId'),
   body: z.strictObject({ accountId: Id, reason: line(200) }),
   returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE', 'TOO_FEW_LEFT'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'TOO_FEW_LEFT', 'SAME_PERSON'],
 })
 
 export const getOwnSession = operation({

@@ -1,8 +1,11 @@
 /** Assessments for tests. */
 import { randomUUID } from 'node:crypto'
+import pg from 'pg'
 import type { z } from 'zod'
 import type { Scheme } from '#contract/assessments'
+import type { OpenTestHouse } from '#house'
 import { type Context, insert, type Node } from '#platform'
+import { tables } from '../modules/assessments/tables.ts'
 
 /** All of it is marked by the panel. */
 export const plainScheme: z.output<typeof Scheme> = {
@@ -32,4 +35,19 @@ export async function plantAssessment(ctx: Context, office: Node, unit: Node, ex
   const pool = seats.map(({ accountId, name }) => ({ ...invited, accountId, name, memberId: randomUUID(), postId: randomUUID() }))
   await ctx.query(insert('assessments.expert', pool))
   return { assessmentId, sessionId }
+}
+
+export const walledTables = tables.flatMap(({ table, open }) => (open === undefined ? [table.slice('assessments.'.length)] : []))
+
+/** The walled tables of which the web side is shown a row. @param scope a path; without, nothing is set */
+export async function tablesShownIn({ url }: OpenTestHouse, scope?: string): Promise<string[]> {
+  const options = `-c role=yigongli_app${scope === undefined ? '' : ` -c app.scope=${scope}`}`
+  const client = new pg.Client({ connectionString: url, options })
+  await client.connect()
+  try {
+    const asked = walledTables.map((name) => `select '${name}' as name where exists (select from assessments.${name})`)
+    return (await client.query<{ name: string }>(asked.join(' union all '))).rows.map(({ name }) => name).toSorted()
+  } finally {
+    await client.end()
+  }
 }

@@ -245,7 +245,7 @@ describe('personal data', () => {
     const rated = 'ratings.rating'
     await owner.query(`insert into ${rated} (county, id, last_day) select county, id, platform.today() from members.member`)
     expect(await countAs('yigongli_app', rated, home.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
-    // The walls of an assessment have three sides, and a test of their own: assessments/walls.test.ts. Those of a video room open to it alone: rooms.test.ts.
+    // The walls of an assessment have three sides: the last test of assessments/sessions.test.ts. Those of a video room open to it alone: rooms.test.ts.
     for (const table of walled.filter((each) => each !== sealed && each !== rated && !/^(assessments|rooms)\./.test(each))) {
       expect(await countAs('yigongli_jobs', table, undefined, undefined), table).toBe(2)
       for (const scope of [undefined, '']) expect(await countAs('yigongli_app', table, scope, undefined), `${table} ${scope}`).toBe(0)

@@ -1,18 +1,17 @@
 /** 考核申诉 (procedures/membership/assessmentAppeal.ts): who may appeal until when, who is kept from deciding, and the finding that follows when it is upheld. */
 import type { Consequences, Whole } from '#cases'
 import { Appealed } from '#contract/results'
-import { holds, roleNames } from '#contract/roles'
 import { cannot, type Context, DomainError, insert, isOneOf, type RawBuilder, sql, wrong } from '#platform'
 import { type Answers, dueHere, stateOf } from '#procedures'
 import { dated, inPoints, type ToldLine, valueFor } from '#rules'
 import { addFinding, belongsTo, findingsOf } from './findings.ts'
 import type { Sitting } from './life.ts'
 import { chosenOffice, lineInWords } from './mending.ts'
+import { atOfficeOrAbove } from './parties.ts'
 import { assessmentOf, getAssessed, seatsOf, type Session } from './read.ts'
 import { appealEnds, appealsOf, resultStanding, versionsOf } from './result.ts'
 import { changedMeanwhile } from './telling.ts'
 
-const deciding = roleNames.filter((role) => holds(role, 'run:assessment', true))
 const amiss = (zh: string, en: string) => wrong('INVALID', 'body.answers.about', zh, en)
 
 /** SQL: did the account `a` sit in the panel, tell a version or make a finding, or does it belong to the unit? */
@@ -25,15 +24,10 @@ async function hadHand(ctx: Context, session: Session): Promise<RawBuilder<boole
 
 /** Whoever could otherwise decide, at the office or above it. */
 async function keptApart(ctx: Context, { session, assessment }: Sitting, code: string): Promise<string[]> {
-  const rows = await ctx.query(sql<{ id: string }>`
-    select distinct a.id from organisations.organisation o join platform.post p on p.node_id = o.id join platform.account a on a.id = p.account_id
-    where o.path = any(${pathsAbove(assessment.path)}::text[]) and p.role = any(${deciding}::text[]) and ${await hadHand(ctx, session)}`)
+  const judges = await atOfficeOrAbove(ctx, assessment, await hadHand(ctx, session))
   const upheld = (await findingsOf(ctx, session)).filter((finding) => finding.code === code)
-  return [...new Set([...rows.map(({ id }) => id), ...upheld.map(({ accountId }) => accountId)])]
+  return [...new Set([...judges, ...upheld.map(({ accountId }) => accountId)])]
 }
-
-/** `a/b/` and `a/`. */
-const pathsAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1))
 
 /** The line as it was told last. */
 const lineOf = async (ctx: Context, session: Session, code: string): Promise<ToldLine | undefined> =>

@@ -7,7 +7,7 @@ import { openTestHouse, type OpenTestHouse, type Person } from '#house'
 import { setSeats } from '#organisations'
 import { insert, sql } from '#platform'
 import { voteOnSecretaries } from '../../test/appraisal.ts'
-import { plantAssessment } from '../../test/assessment.ts'
+import { plantAssessment, tablesShownIn } from '../../test/assessment.ts'
 
 let home: OpenTestHouse
 let office: Person
@@ -85,6 +85,17 @@ test('before: the secretaries are called, write only their own words, and do not
   expect(await office.refusal(contract.getMyAppraisal, { params: mine })).toMatchObject({ code: 'NOT_FOUND' })
 })
 
+test('before: a secretary chooses no voters, under whatever account, and no ballot opens once the assessment is closed', async () => {
+  const setState = (state: string) => home.inside((ctx) => ctx.query(sql`update assessments.assessment set state = ${state}`))
+  await home.inside((ctx) => ctx.query(sql`update platform.account set name = '书记0' where id = ${secretaries[0]?.accountId}`))
+  const twin = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '书记0' })
+  await home.inside((ctx) => ctx.query(sql`update platform.account set subject_id = null where id = ${twin.accountId}`))
+  expect(await twin.ask(contract.putAppraisal, plan(voters, 2))).toMatchObject({ body: { code: 'SAME_PERSON' } })
+  await setState('CLOSED')
+  expect(await office.ask(contract.moveAppraisal, { params, body: { to: 'DURING' } })).toMatchObject({ body: { code: 'WRONG_STATE' } })
+  await setState('PUBLISHED')
+})
+
 test('during: one ballot each; four are not counted; after the count only sums of five or more are kept', async () => {
   const [one = office, two = office] = secretaries
   await office.call(contract.moveAppraisal, { params, body: { to: 'DURING' } })
@@ -142,4 +153,5 @@ test('after: nobody grades themselves, and each is told their own when all have 
     report: { band: 'FAIRLY_GOOD', votes: { GOOD: 3 } },
   })
   expect(await voters[0]?.call(contract.getMyAppraisal, { params: mine })).toMatchObject({ heard: [], report: null, ballot: 'CAST' })
+  expect(await tablesShownIn(home, home.node('甲村党支部').path), 'the unit reads no votes').toEqual(['session'])
 })

@@ -21,6 +21,7 @@ import {
   DomainError,
   fewNames,
   hashOf,
+  isOneOf,
   mustBeAt,
   type Node,
   put,
@@ -85,6 +86,30 @@ async function secretariesOf(ctx: Context, assessment: Assessment) {
   }
 }
 
+/** Those who report and are the caller, under whatever account. */
+async function ownAmongSecretaries(ctx: Context, of: Of): Promise<string[]> {
+  const rows = await ctx.query(sql<{ memberId: string }>`
+    select s.member_id from assessments.secretary s where ${ofAppraisal(of)}
+      and exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf({ subjects: sql`array[s.member_id]` })})`)
+  return rows.map(({ memberId }) => memberId)
+}
+
+/** @param memberId whom the step is about; without, all who report @throws DomainError SAME_PERSON */
+async function refuseOwnCase(ctx: Context, of: Of, memberId?: string): Promise<void> {
+  if ((await ownAmongSecretaries(ctx, of)).some((own) => own === (memberId ?? own)))
+    throw cannot('SAME_PERSON', '您自己也在述职，这一步请另一位同志办。', 'You report yourself, so somebody else takes this step.')
+}
+
+/** @throws DomainError WRONG_STATE */
+function mustBeInTime({ state }: Assessment): void {
+  if (state !== 'PUBLISHED' && state !== 'BEGUN')
+    throw cannot(
+      'WRONG_STATE',
+      '述职评议在考核方案发布之后、考核结束之前进行。',
+      'An appraisal is held after the scheme is published and before the assessment is closed.',
+    )
+}
+
 export async function show(ctx: Context, boxes: Boxes, assessment: Assessment): Promise<z.output<typeof Appraisal> | null> {
   const stored = await find(ctx, assessment)
   if (stored === undefined) return null
@@ -95,14 +120,14 @@ export async function show(ctx: Context, boxes: Boxes, assessment: Assessment): 
     voters.map(({ id }) => id),
   )
   // A secretary who also works at the office learns what is said of them when the others do.
-  const isUntold = ({ memberId }: Report) => memberId === ctx.account.subjectId && state !== 'TOLD'
+  const own = state === 'TOLD' ? [] : await ownAmongSecretaries(ctx, assessment)
   return {
     state,
     focus,
     meetsOn,
     version,
     organisationName: assessment.organisationName,
-    reports: (await reportsOf(ctx, assessment)).map((report) => (isUntold(report) ? untold(report) : report)),
+    reports: (await reportsOf(ctx, assessment)).map((report) => (own.includes(report.memberId) ? untold(report) : report)),
     without: state === 'BEFORE' ? (await secretariesOf(ctx, assessment)).without : [],
     voters: voters.map(({ id, name }) => ({ id, name, hasAccount: accounts.has(id) })),
     tokens: voters.filter(({ hasToken }) => hasToken).length,
@@ -138,16 +163,11 @@ async function callSecretaries(ctx: Context, assessment: Assessment): Promise<vo
   await tellOfAppraisal(ctx, assessment, 'called', ids)
 }
 
-/** @param assessment held by the caller @throws DomainError WRONG_STATE, STALE_VERSION, INVALID */
+/** @param assessment held by the caller @throws DomainError WRONG_STATE, STALE_VERSION, INVALID, SAME_PERSON */
 export async function prepare(ctx: Context, office: Node, assessment: Assessment, body: BodyOf<typeof putAppraisal>): Promise<void> {
   const { county, id: assessmentId, path } = assessment
   const { focus, meetsOn, voterIds, version } = body
-  if (!['PUBLISHED', 'BEGUN'].includes(assessment.state))
-    throw cannot(
-      'WRONG_STATE',
-      '述职评议在考核方案发布之后、考核结束之前进行。',
-      'An appraisal is held after the scheme is published and before the assessment is closed.',
-    )
+  mustBeInTime(assessment)
   const before = await find(ctx, assessment)
   if (before !== undefined) mustBe(before.state, ['BEFORE'], '改安排', 'change its plan')
   const names = await memberNamesOf(ctx, voterIds)
@@ -167,11 +187,9 @@ export async function prepare(ctx: Context, office: Node, assessment: Assessment
   const voters = [...names].map(([memberId, name]) => ({ county, assessmentId, memberId, path, name }))
   await ctx.query(put('assessments.voter', ['county', 'assessmentId', 'memberId'], voters))
   await callSecretaries(ctx, assessment)
+  await refuseOwnCase(ctx, assessment)
   ctx.happened('assessments.appraisal.prepared', office, assessmentId)
 }
-
-const ownCase = () =>
-  cannot('SAME_PERSON', '您自己也在述职，这一步请另一位同志办。', 'You report yourself, so somebody else takes this step.')
 
 /** @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION, SAME_PERSON */
 export async function comment(ctx: Context, office: Node, assessment: Assessment, memberId: string, body: BodyOf<typeof putComment>) {
@@ -179,7 +197,7 @@ export async function comment(ctx: Context, office: Node, assessment: Assessment
   const state = (await find(ctx, assessment))?.state
   const report = (await reportsOf(ctx, assessment)).find((each) => each.memberId === memberId)
   if (state === undefined || report === undefined) throw new DomainError('NOT_FOUND')
-  if (memberId === ctx.account.subjectId) throw ownCase()
+  await refuseOwnCase(ctx, assessment, memberId)
   if (said.remark === report.remark && said.comment === report.comment && said.band === report.band) return
   if (version !== report.version) throw new DomainError('STALE_VERSION')
   if (said.remark !== report.remark) mustBe(state, ['BEFORE'], '写审阅意见', 'remark on a report')
@@ -205,6 +223,7 @@ export async function move(ctx: Context, boxes: Boxes, office: Node, assessment:
 
 async function open(ctx: Context, boxes: Boxes, assessment: Assessment, { state }: Stored): Promise<void> {
   mustBe(state, ['BEFORE'], '开始测评', 'open the ballot')
+  mustBeInTime(assessment)
   await callSecretaries(ctx, assessment)
   const voters = (await votersOf(ctx, assessment)).map(({ id }) => id)
   const least = ballotsToCount()
@@ -232,7 +251,7 @@ const sumOf = (votes: Votes): number => bands.reduce((sum, band) => sum + votes[
 async function count(ctx: Context, boxes: Boxes, assessment: Assessment, { state }: Stored, body: BodyOf<typeof moveAppraisal>) {
   mustBe(state, ['DURING'], '截止计票', 'count the ballots')
   const [reports, voters] = [await reportsOf(ctx, assessment), await votersOf(ctx, assessment)]
-  if (reports.some(({ memberId }) => memberId === ctx.account.subjectId)) throw ownCase()
+  await refuseOwnCase(ctx, assessment)
   const tokens = voters.filter(({ hasToken }) => hasToken).length
   const { ballots, votes } = await boxes.count(ctx, boxOf(assessment), tokens, body.withoutPhones, (counted) => {
     const most = voters.length - counted

@@ -6,6 +6,7 @@ import { cannot, type Context, DomainError, fewNames, insert, sentAgain, sql } f
 import { whatChanged, type Given, leastScores, panelMean, reckon, standingOut } from '#rules'
 import { change, happened, isOpen, openWhenAllGave, recordStep, type Seated, type Sitting } from './life.ts'
 import { listOwnTurns, marked, mustBeMarked, seatColumns } from './marks.ts'
+import { refuseParty } from './parties.ts'
 import { type Seat, scoresThatCount, seatsOf, whenOf } from './read.ts'
 
 const mostTurns = 200
@@ -126,6 +127,7 @@ export async function goOn(ctx: Context, sitting: Sitting, { accountId, reason }
   const expert = panel.find((each) => each.accountId === accountId)
   if (expert === undefined) throw new DomainError('NOT_FOUND')
   if (expert.missed) return
+  await refuseParty(ctx, session, accountId)
   if (session.state !== 'SCORING' && session.state !== 'CALIBRATING')
     throw cannot(
       'WRONG_STATE',

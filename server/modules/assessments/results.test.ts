@@ -13,7 +13,7 @@ import * as contract from '#contract/results'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { holdersOf, inNameOf, insert, setClock, sql, transact } from '#platform'
-import { plantAssessment } from '../../test/assessment.ts'
+import { plantAssessment, tablesShownIn } from '../../test/assessment.ts'
 import { holdThemeDay } from '../../test/gathering.ts'
 import { readPdf } from '../../test/pdf.ts'
 import { recount } from '../../test/recount.ts'
@@ -381,6 +381,11 @@ describe('closing', () => {
     const all = await home.inside((ctx) => recount(ctx))
     expect(all).toHaveLength(7)
     for (const { told, counted } of all) expect(told).toEqual(counted)
+  })
+
+  test('a unit is shown the rows of its result and no score; another is shown none', async () => {
+    const shown = async (name: string) => (await tablesShownIn(home, home.node(name).path)).join(' ')
+    expect([await shown(units.first), await shown('丙村党支部')]).toEqual(['acceptance appeal finding mending result seat session', ''])
   })
 
   test('the archive holds everything, units in the order of areas', () => {

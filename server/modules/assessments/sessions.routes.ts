@@ -1,10 +1,12 @@
 import * as contract from '#contract/sessions'
-import { type Context, DomainError, done, handle, type Handled, type Services, sql } from '#platform'
+import { cannot, type Context, DomainError, done, handle, type Handled, type Node, type Services, sql } from '#platform'
 import { calibrate, calibrationOf, goOn, panelOf, settle, settles } from './calibration.ts'
 import { drawSample, listOpenings, openPicture, openRecord, openRows } from './evidence.ts'
 import { getActing, getOpenSeat, heldSecondsOf, leads, type Seated, type Sitting, takeStep, turnTo } from './life.ts'
 import { give, keepPad, listNotes, listOwnTurns, readPad, takeNote } from './marks.ts'
 import { standingOf } from './measure.ts'
+import { poolOf } from './panels/pool.ts'
+import { isParty } from './parties.ts'
 import { getAssessed, getAssessment, getSession, sessionsOf } from './read.ts'
 import { listSeated } from './sessions.tasks.ts'
 
@@ -56,6 +58,26 @@ async function forExpert(ctx: Context, seated: Seated) {
   }
 }
 
+/** A party to it reads no mark here. */
+async function forOffice(ctx: Context, sitting: Sitting) {
+  const { shown } = await progress(ctx, sitting)
+  const calibration = shown.calibration === null || (await isParty(ctx, sitting.session)) ? null : shown.calibration
+  return { ...held(ctx, sitting), ...shown, calibration }
+}
+
+/** A session for an expert who is about to judge: the records may show a conflict that they did not at the draw. @throws DomainError SAME_PERSON */
+async function getJudging(ctx: Context, office: Node, id: string): Promise<Seated> {
+  const seated = await getActing(ctx, office, id)
+  const { unitId, unitName } = seated.session
+  const expert = (await poolOf(ctx, seated.assessment)).find(({ accountId }) => accountId === seated.seat.accountId)
+  if (expert?.conflicts.some((each) => each.unitId === unitId) !== true) return seated
+  throw cannot(
+    'SAME_PERSON',
+    `记录显示您在${unitName}有过任职或组织关系，不能给它评分。请联系考核办公室登记回避。`,
+    `The records show a post or a membership of yours at ${unitName}, so you do not mark it. Ask the office to note that you stand aside.`,
+  )
+}
+
 export const sessionRoutes = (services: Services): Handled[] => [
   handle(contract.listMySessions, async (ctx, { node }) => ({
     items: (await listSeated(ctx, node)).map(({ seat, gave, ...sitting }) => ({
@@ -88,20 +110,19 @@ export const sessionRoutes = (services: Services): Handled[] => [
     return undefined
   }),
   handle(contract.putPad, async (ctx, { node, params, body }) => keepPad(ctx, await getActing(ctx, node, params.sessionId), body)),
-  handle(contract.giveMarks, async (ctx, { node, params, body }) => done(give(ctx, await getActing(ctx, node, params.sessionId), body))),
+  handle(contract.giveMarks, async (ctx, { node, params, body }) => done(give(ctx, await getJudging(ctx, node, params.sessionId), body))),
   handle(contract.putSessionNote, async (ctx, { node, params, body }) =>
     done(takeNote(ctx, await getOpenSeat(ctx, node, params.sessionId), params.noteId, body)),
   ),
   handle(contract.calibrateMark, async (ctx, { node, params, body }) =>
-    done(calibrate(ctx, await getActing(ctx, node, params.sessionId), params.changeId, body)),
+    done(calibrate(ctx, await getJudging(ctx, node, params.sessionId), params.changeId, body)),
   ),
   handle(contract.settleSession, async (ctx, { node, params, body }) =>
-    done(settle(ctx, await getActing(ctx, node, params.sessionId), body.version)),
+    done(settle(ctx, await getJudging(ctx, node, params.sessionId), body.version)),
   ),
   handle(contract.listProgress, async (ctx, { node, params }) => {
     const assessment = await getAssessment(ctx, node, params.assessmentId)
-    const shown = async (sitting: Sitting) => ({ ...held(ctx, sitting), ...(await progress(ctx, sitting)).shown })
-    return { items: await Promise.all((await sessionsOf(ctx, assessment)).map((session) => shown({ session, assessment }))) }
+    return { items: await Promise.all((await sessionsOf(ctx, assessment)).map((session) => forOffice(ctx, { session, assessment }))) }
   }),
   handle(contract.goOnWithout, async (ctx, { node, params, body }) => {
     const sitting = await getSession(ctx, node, params.sessionId, { lock: true })

@@ -2,8 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { decideAgreement, listAgreements } from '#contract/agreements'
 import { putFile } from '#contract/files'
-import { putConflict } from '#contract/panels'
+import { declareMyConflict, fillSeats, getPanels, putConflict, putExpert } from '#contract/panels'
 import * as contract from '#contract/sessions'
 import { enterRoom, getGrant } from '#contract/rooms'
 import { putAct } from '#contract/sync'
@@ -11,7 +12,7 @@ import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
 import { insert, setClock, sql } from '#platform'
 import { Dice, dayOf } from '#rules'
-import { plainScheme, plantAssessment } from '../../test/assessment.ts'
+import { plainScheme, plantAssessment, tablesShownIn, walledTables } from '../../test/assessment.ts'
 import { holdThemeDay } from '../../test/gathering.ts'
 import { type At, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../test/session.ts'
 import { panelChanged } from './life.ts'
@@ -300,4 +301,115 @@ test('a brother is found after settling: his marks go, and his replacement sees 
     ),
   )
   expect(events.map(({ type }) => type.split('.')[2])).toEqual(['reopened', 'settled', 'settled'])
+})
+
+/** Gives somebody another post. @returns them in it */
+async function alsoAs(person: Person, role: 'COMMITTEE_ADMIN' | 'RECORDER' | 'AUDITOR', place: string): Promise<Person> {
+  const { identity, forget } = home.house.services
+  const postId = await home.inside((ctx) => identity.putPost(ctx, { accountId: person.accountId, role, nodeId: home.node(place).id }))
+  forget()
+  return person.as(postId)
+}
+type Planted = Awaited<ReturnType<typeof plant>>
+const about = ({ ofOffice }: Planted, { accountId }: Person) => ({ ...ofOffice, accountId })
+const kin = (planted: Planted, expert: Person) =>
+  ({ params: { ...about(planted, expert), unitId: planted.ofUnit.organisationId }, body: { ground: 'KIN' } }) as const
+const addToPool = ({ ofOffice: { assessmentId } }: Planted, { accountId }: Person) => {
+  const { county, path } = home.node('甲镇党委')
+  const row = { county, assessmentId, path, accountId, name: '替补', memberId: randomUUID(), postId: randomUUID() }
+  return home.inside((ctx) => ctx.query(insert('assessments.expert', row)))
+}
+const ofUnitAtOffice = async () =>
+  home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await home.addMembers('甲村党支部', 1))[0] ?? '' })
+
+test('whoever works at the office and belongs to the unit, or sits in its panel, takes nobody out of it and reads no mark there', async () => {
+  const [fellow, sitter] = [await ofUnitAtOffice(), await home.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
+  const planted = await ended([chair, second, third, sitter, fifth])
+  const { params, ofOffice, missed } = planted
+  const parties = [fellow, await alsoAs(sitter, 'COMMITTEE_ADMIN', '甲镇党委')]
+  for (const who of parties) {
+    const answers = [
+      await who.ask(contract.goOnWithout, { params: missed, body: { accountId: fifth.accountId, reason: '太严' } }),
+      await who.ask(putExpert, { params: about(planted, fifth), body: { takesPart: false } }),
+      await who.ask(putConflict, kin(planted, fifth)),
+    ]
+    expect(answers).toMatchObject(answers.map(() => ({ body: { code: 'SAME_PERSON' } })))
+  }
+  for (const expert of [chair, second, third, sitter]) await giveAllMarks(expert, params, 8000)
+  await office.call(contract.goOnWithout, { params: missed, body: { accountId: fifth.accountId, reason: '住院' } })
+  const reads = async (who: Person) => (await who.call(contract.listProgress, { params: ofOffice })).items[0]?.calibration !== null
+  expect(await Promise.all([office, ...parties].map(reads))).toEqual([true, false, false])
+})
+
+test('marks that were given are dropped by their giver, or by two people of whom neither belongs to the unit', async () => {
+  const planted = await plant([chair, second, third, fourth])
+  await holdSession([chair, second, third, fourth], planted.params)
+  const [fellow, colleague] = [await ofUnitAtOffice(), await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '傅复核' })]
+  const aside = async () => (await seen(chair, planted.params)).panel.filter(({ standing }) => standing === 'RECUSED').length
+  const asker = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '何主任' })
+  expect(await asker.refusal(putConflict, kin(planted, fourth))).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  expect([await aside(), (await fellow.call(listAgreements)).others]).toEqual([0, []])
+  const [asked] = (await colleague.call(listAgreements)).others
+  await colleague.call(decideAgreement, { params: { agreementId: asked?.id ?? '' }, body: { agreed: true } })
+  expect(await aside()).toBe(1)
+  const own = { assessmentId: planted.ofOffice.assessmentId, unitId: planted.ofUnit.organisationId }
+  await third.call(declareMyConflict, { params: own, body: { ground: 'KIN' } })
+  expect(await aside()).toBe(2)
+})
+
+test('the seed of a replacement is made with the lot, and nobody is in it who could read the marks at the office', async () => {
+  const planted = await plant([chair, second, third])
+  const { params, ofOffice, ofUnit } = planted
+  await holdSession([chair, second, third], params)
+  await addToPool(planted, office)
+  const own = { assessmentId: ofOffice.assessmentId, unitId: ofUnit.organisationId }
+  await third.call(declareMyConflict, { params: own, body: { ground: 'KIN' } })
+  const lot = async () => (await office.call(getPanels, { params: ofOffice })).replacements[0]
+  expect(await lot()).toMatchObject({ drawnId: null, seed: '' })
+  await addToPool(planted, fourth)
+  await office.call(fillSeats, { params: ofOffice, body: {} })
+  expect(await lot()).toMatchObject({ drawnId: fourth.accountId, seed: expect.stringMatching(/^\w{32}$/) })
+})
+
+test('an expert who has come to the unit since the draw gives it no marks; one who left and became an auditor gets no post again', async () => {
+  const [moved, auditor] = [await home.signIn('EXPERT', '甲镇党委'), await home.signIn('AUDITOR', '省委')]
+  const planted = await ended([chair, second, moved])
+  await alsoAs(moved, 'RECORDER', '甲村党支部')
+  expect(await moved.ask(contract.giveMarks, { params: planted.params, body: both(9900) })).toMatchObject({ body: { code: 'SAME_PERSON' } })
+  await addToPool(planted, auditor)
+  await office.call(putExpert, { params: about(planted, auditor), body: { takesPart: false } })
+  const again = await office.refusal(putExpert, { params: about(planted, auditor), body: { takesPart: true } })
+  expect(again).toMatchObject({ code: 'POSTS_SEPARATE' })
+})
+
+test('every walled table shows nothing without a scope or to another unit, and the unit only what is said to it', async () => {
+  const { ofOffice, params } = await ended([chair, second, third])
+  await second.call(contract.putPad, { params, body: { marks: { 1: 8800 }, reasons: {} } })
+  const [{ county, path: ofAll }, { path }] = [home.node('甲镇党委'), home.node('甲村党支部')]
+  // What no session writes; results.test.ts and appraisal.test.ts look at the rows that are really written.
+  const [inAll, inUnit] = [
+    { county, assessmentId: ofOffice.assessmentId },
+    { county, sessionId: params.sessionId, path },
+  ]
+  const [id, byName, at] = [randomUUID(), '某人', new Date()]
+  const person = { ...inAll, path: ofAll, memberId: id, name: byName }
+  const rows = {
+    edition: { ...inAll, path: ofAll, number: 1, title: '', scheme: {}, changes: {}, byName },
+    comment: { ...inUnit, id, consulted: 1, byName },
+    appraisal: { ...inAll, state: 'DURING', focus: '', meetsOn: dayOf(at), contentHash: Buffer.alloc(1) },
+    secretary: { ...person, unitName: '', areaCode: '', facts: {} },
+    voter: person,
+    finding: { ...inUnit, id, place: 1, code: '1', value: 0, reason: '', byAppeal: false, accountId: id, byName },
+    result: { ...inUnit, number: 1, feedback: {}, restsOn: {}, accountId: id, byName, toldAt: at },
+    acceptance: { ...inUnit, number: 1, byName },
+    appeal: { ...inUnit, id, number: 1, code: '1', grounds: '', state: 'ASKED' },
+    mending: { ...inUnit, id, code: '1', state: 'OPEN' },
+  }
+  await home.inside(async (ctx) => {
+    for (const [table, row] of Object.entries(rows)) await ctx.query(insert(`assessments.${table}`, row))
+  })
+  expect(await tablesShownIn(home, ofAll)).toEqual(walledTables.toSorted())
+  for (const scope of [undefined, '', home.node('乙村党支部').path, home.node('乙镇党委').path])
+    expect(await tablesShownIn(home, scope), String(scope)).toEqual([])
+  expect((await tablesShownIn(home, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
 })

@@ -328,8 +328,10 @@ test('a panel member turns out to be the secretary’s brother after scoring: hi
   const brother = the(seats[1])
   const declare = () =>
     office.call(contract.putConflict, { params: { ...params, accountId: brother.accountId, unitId }, body: { ground: 'KIN' } })
-  expect((await declare()).sentences.map(({ zh }) => zh).join('')).toMatch(
-    new RegExp(`^${brother.name}给的分不再计入。西局的席位由.+递补。$`),
+  const own = { params: { assessmentId: params.assessmentId, unitId }, body: { ground: 'KIN' } } as const
+  await person(brother.name).call(contract.declareMyConflict, own)
+  expect((await noticesOf(office, 'assessments.recusal')).map(({ body }) => body.zh)).toContainEqual(
+    expect.stringMatching(new RegExp(`^${brother.name}给的分不再计入。西局的席位由.+递补。$`)),
   )
   expect(await declare()).toEqual({ sentences: [] })
   const counted = await home.inside(async (ctx) => scoresThatCount(ctx, (await getSession(ctx, home.node('公路局'), sessionId)).session))

@@ -79,8 +79,21 @@ export async function listEntries(ctx: Context, { path }: Assessment): Promise<E
   return entries.filter(({ memberId }) => isId(memberId))
 }
 
-/** Gives the post, or gives it again. @returns its id */
-export async function givePost(ctx: Context, services: Services, { organisationId }: Assessment, accountId: string, id?: string) {
+/** Gives the post, or gives it again. @param field of the request that asks for it @returns its id @throws DomainError POSTS_SEPARATE */
+export async function givePost(
+  ctx: Context,
+  services: Services,
+  { organisationId }: Assessment,
+  { accountId, name, postId: id }: { accountId: string; name: string; postId: string | undefined },
+  field: string,
+) {
+  if ((await services.identity.posts(ctx, accountId)).some(({ role }) => apart.includes(role)))
+    throw wrong(
+      'POSTS_SEPARATE',
+      field,
+      `${name}是系统、安全或审计管理员，不能兼任专家。`,
+      `${name} looks after the platform and cannot be an expert too.`,
+    )
   ctx.after(() => services.forget(accountId))
   return services.identity.putPost(ctx, { ...(id === undefined ? {} : { id }), accountId, role: 'EXPERT', nodeId: organisationId })
 }
@@ -97,7 +110,8 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
     poolOf(ctx, assessment),
   ])
   for (const [n, { memberId, fields }] of experts.entries()) {
-    const refuse = (code: string, zh: string, en: string) => wrong(code, `body.experts.${n}.memberId`, zh, en)
+    const field = `body.experts.${n}.memberId`
+    const refuse = (code: string, zh: string, en: string) => wrong(code, field, zh, en)
     const entry = entries.find((each) => each.memberId === memberId)
     const name = names.get(memberId) ?? entry?.name
     if (ids.indexOf(memberId) < n) throw refuse('INVALID', '这个人选了两次。', 'This person was chosen twice.')
@@ -111,15 +125,9 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
     if (accountId === ctx.caller.account?.id)
       throw refuse('SAME_PERSON', '组织考核的人不能邀请自己当专家。', 'Whoever runs an assessment does not invite themselves.')
     const posts = await services.identity.posts(ctx, accountId)
-    if (posts.some(({ role }) => apart.includes(role)))
-      throw refuse(
-        'POSTS_SEPARATE',
-        `${name}是系统、安全或审计管理员，不能兼任专家。`,
-        `${name} looks after the platform and cannot be an expert too.`,
-      )
     const before = pool.find((each) => each.accountId === accountId)
     const about = entry?.about ?? posts.find(({ role }) => role === 'MEMBER')?.node.name ?? ''
-    const postId = await givePost(ctx, services, assessment, accountId, before?.postId)
+    const postId = await givePost(ctx, services, assessment, { accountId, name, postId: before?.postId }, field)
     const isNew = before === undefined || before.state === 'LEFT'
     const row = { county, assessmentId, accountId, path, memberId, postId, name, about, fields: [...new Set(fields)] }
     await ctx.query(

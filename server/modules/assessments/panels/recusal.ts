@@ -3,11 +3,12 @@
  * scores alone like everybody else. Nobody ever sits in two panels that still have sessions ahead: the schedule relies on that.
  */
 import type { BodyOf } from '#contract/operation'
-import type * as contract from '#contract/panels'
-import { type Context, DomainError, insert, type Sentence, type Services, sql, tell, update } from '#platform'
+import * as contract from '#contract/panels'
+import { type Context, DomainError, insert, isOneOf, mustAgree, type Sentence, type Services, sql, tell, update } from '#platform'
 import { drawReplacement } from '#rules'
 import { putOut } from '#rooms'
 import { panelChanged } from '../life.ts'
+import { atOfficeOrAbove, partyTo, refuseParty } from '../parties.ts'
 import type { Assessment } from '../read.ts'
 import { drawsOf, newSeed } from './draw.ts'
 import { diary, type Expert, givePost, inLot, mustBeOpen, poolOf } from './pool.ts'
@@ -39,7 +40,7 @@ async function vacate(ctx: Context, services: Services, assessment: Assessment, 
   const own = last?.asked.seats[last.panels[(unit.panel ?? 0) - 1]?.experts.indexOf(leftId) ?? -1]
   const field = own ?? earlier.find((each) => each.sessionId === sessionId && each.drawnId === leftId)?.field ?? null
   await ctx.query(sql`update assessments.seat set recused_at = ${ctx.now}, chairs = false where ${seatOf(unit, leftId)}`)
-  await ctx.query(insert('assessments.vacancy', { county, sessionId, leftId, path: assessment.path, field, seed: newSeed(), at: ctx.now }))
+  await ctx.query(insert('assessments.vacancy', { county, sessionId, leftId, path: assessment.path, field, seed: '', at: ctx.now }))
   await keepChair(ctx, unit)
   await putOut(ctx, services, sessionId, leftId)
   ctx.happened('assessments.seat.recused', officeOf(assessment), sessionId, { person: null, data: { assessmentId: assessment.id } })
@@ -70,18 +71,30 @@ function candidatesFor(unit: Unit, units: readonly Unit[], pool: readonly Expert
   return standingIn.length > 0 ? standingIn : there.filter((expert) => panelOf(expert) === undefined)
 }
 
-/** Draws for every seat that is empty. @param vacated sessions that somebody has just left @returns what became of each seat */
+/** Of the pool, who does not work at the office, where marks are read once they are open. */
+async function outsideOffice(ctx: Context, assessment: Assessment, pool: readonly Expert[]): Promise<Expert[]> {
+  const inside = await ctx.query(sql<{ id: string }>`
+    select a.id from platform.account a where a.id = any(${pool.map(({ accountId }) => accountId)}::uuid[])
+      and ${isOneOf({ accounts: await peopleOfOffice(ctx, assessment) })}`)
+  return pool.filter(({ accountId }) => !inside.some(({ id }) => id === accountId))
+}
+
+/**
+ * Draws for every seat that is empty. The seed is made with the lot: whoever knew it before could invite the one it would draw.
+ * @param vacated sessions that somebody has just left @returns what became of each seat
+ */
 export async function fillSeats(ctx: Context, assessment: Assessment, vacated: readonly Unit[] = []): Promise<Sentence[]> {
   mustBeOpen(assessment)
   const changed = new Set(vacated.map(({ id }) => id))
   const pool = await poolOf(ctx, assessment)
   const said: Sentence[] = []
-  for (const { sessionId, leftId, field, seed } of (await vacanciesOf(ctx, assessment)).filter(({ drawnId }) => drawnId === null)) {
+  for (const { sessionId, leftId, field } of (await vacanciesOf(ctx, assessment)).filter(({ drawnId }) => drawnId === null)) {
     const units = await holdUnits(ctx, assessment)
     const unit = units.find(({ id }) => id === sessionId)
     if (unit === undefined) continue
     const { county, path, unitId, unitName } = unit
-    const among = candidatesFor(unit, units, pool).map(inLot)
+    const among = candidatesFor(unit, units, isAhead(unit) ? pool : await outsideOffice(ctx, assessment, pool)).map(inLot)
+    const seed = newSeed()
     const drawnId = drawReplacement(seed, among, unitId, field)
     const name = pool.find(({ accountId }) => accountId === drawnId)?.name
     if (drawnId === undefined) {
@@ -91,7 +104,7 @@ export async function fillSeats(ctx: Context, assessment: Assessment, vacated: r
       })
       continue
     }
-    await ctx.query(update('assessments.vacancy', { county, sessionId, leftId }, { among, drawnId }))
+    await ctx.query(update('assessments.vacancy', { county, sessionId, leftId }, { seed, among, drawnId }))
     await ctx.query(insert('assessments.seat', { county, sessionId, accountId: drawnId, path, name }))
     await keepChair(ctx, unit)
     changed.add(sessionId)
@@ -141,7 +154,13 @@ async function tellOtherSide(ctx: Context, assessment: Assessment, { accountId }
 
 const together = (said: Sentence[]): Sentence => ({ zh: said.map(({ zh }) => zh).join(''), en: said.map(({ en }) => en).join(' ') })
 
-/** Declared twice, it counts once. @returns what has followed @throws DomainError NOT_FOUND, WRONG_STATE */
+const hasScored = async (ctx: Context, unit: Unit, accountId: string): Promise<boolean> =>
+  (await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)) !== undefined
+
+/**
+ * Declared twice, it counts once. The office reads the marks, so one person there does not drop those that were given: another agrees, who is no party.
+ * @returns what has followed @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON, AGREEMENT_NEEDED
+ */
 export async function declare(
   ctx: Context,
   services: Services,
@@ -153,7 +172,24 @@ export async function declare(
   const expert = await expertIn(ctx, assessment, accountId)
   const unit = (await holdUnits(ctx, assessment)).find((each) => each.unitId === unitId)
   if (unit === undefined) throw new DomainError('NOT_FOUND')
-  const { county, id: assessmentId, path } = assessment
+  const { county, id: assessmentId, organisationId, path } = assessment
+  await refuseParty(ctx, unit, accountId)
+  const dropsMarks = sits(unit, accountId) && (await hasScored(ctx, unit, accountId))
+  if (dropsMarks && accountId !== ctx.account.id) {
+    const { zh, en } = contract.conflictGrounds.words[ground]
+    await mustAgree(ctx, services, {
+      operation: contract.putConflict,
+      needs: 'change:organisation',
+      node: officeOf(assessment),
+      about: {
+        zh: `${assessment.title}：${expert.name}回避${unit.unitName}（${zh}），已经给的分不再计入。`,
+        en: `${assessment.title}: ${expert.name} stands aside from ${unit.unitName} (${en}), and the marks they gave count no more.`,
+      },
+      beside: { zh: '请先向专家本人核实。', en: 'Check it with the expert first.' },
+      asked: { params: { organisationId, assessmentId, accountId, unitId }, body: { ground } },
+      concerns: await atOfficeOrAbove(ctx, assessment, partyTo(unit)),
+    })
+  }
   const row = { county, assessmentId, accountId, unitId, path, ground, byName: ctx.account.name, declaredAt: ctx.now }
   if ((await ctx.find(sql`${insert('assessments.conflict', row)} on conflict do nothing returning 1`)) === undefined) return []
   ctx.happened('assessments.conflict.declared', officeOf(assessment), assessmentId, { person: null })
@@ -161,8 +197,7 @@ export async function declare(
   const said: Sentence[] = []
   if (sits(unit, accountId)) {
     await vacate(ctx, services, assessment, unit, accountId)
-    const scored = await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)
-    if (scored !== undefined) said.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
+    if (dropsMarks) said.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
     said.push(...(await fillSeats(ctx, assessment, [unit])))
     if (unit.startsAt !== null)
       await tell(ctx, await peopleOfUnit(ctx, unitId), {
@@ -193,16 +228,16 @@ export async function answer(
   ctx.happened('assessments.expert.answered', officeOf(assessment), assessmentId, { person: null })
   if (state === expert.state) return []
   if (state !== 'LEFT') {
-    await givePost(ctx, services, assessment, accountId, expert.postId)
+    await givePost(ctx, services, assessment, expert, 'body.takesPart')
     return []
   }
   let keeps = false
   const vacated: Unit[] = []
   for (const unit of (await holdUnits(ctx, assessment)).filter((each) => sits(each, accountId))) {
-    const scored = await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)
-    if (scored === undefined && (isAhead(unit) || unit.state === 'SCORING')) vacated.push(unit)
+    if ((isAhead(unit) || unit.state === 'SCORING') && !(await hasScored(ctx, unit, accountId))) vacated.push(unit)
     else keeps = true
   }
+  for (const unit of vacated) await refuseParty(ctx, unit, accountId)
   for (const unit of vacated) await vacate(ctx, services, assessment, unit, accountId)
   if (!keeps) await services.identity.endPost(ctx, expert.postId)
   ctx.after(() => services.forget(accountId))
