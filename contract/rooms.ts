@@ -34,7 +34,7 @@ export const RoomPerson = z.object({
   part: z.enum(roomParts),
   here: z.boolean(),
   removed: z.boolean(),
-  /** To the recording that runs; null while they have not answered, which is a no. */
+  /** To the recording that runs; null while they have not answered, which is a no. A no stands until the next recording. */
   consents: z.boolean().nullable(),
   spans: z.array(Span),
 })
@@ -75,7 +75,8 @@ const seatParams = idParams('seatId')
 const bySelf = { self: true } as const
 const byKey = { secret: true } as const
 const inRoom = ['NOT_FOUND', 'ROOM_ENDED', 'REMOVED'] as const
-const ofHost = [...inRoom, 'NOT_HOST'] as const
+const counted = [...inRoom, 'TOO_MANY_ATTEMPTS'] as const
+const ofHost = [...counted, 'NOT_HOST'] as const
 
 export const putCall = operation({
   id: 'rooms.putCall',
@@ -167,7 +168,7 @@ export const getGrant = operation({
   access: byKey,
   params: seatParams,
   returns: z.object({ grant: z.string() }),
-  fails: inRoom,
+  fails: counted,
 })
 
 export const putConsent = operation({
@@ -179,7 +180,7 @@ export const putConsent = operation({
   params: seatParams,
   body: z.strictObject({ consents: z.boolean() }),
   returns: Done,
-  fails: [...inRoom, 'NOT_RECORDING', 'NOT_FOR_THIS_PART'],
+  fails: [...counted, 'NOT_RECORDING', 'NOT_FOR_THIS_PART'],
 })
 
 export const putMessage = operation({
@@ -191,7 +192,7 @@ export const putMessage = operation({
   params: idParams('seatId', 'messageId'),
   body: z.strictObject({ text: line(500) }),
   returns: Done,
-  fails: [...inRoom, 'TOO_MANY_ATTEMPTS'],
+  fails: counted,
 })
 
 export const putPicture = operation({
@@ -252,7 +253,7 @@ export const putInvitation = operation({
   params: idParams('seatId', 'invitationId'),
   body: z.strictObject({ hours: z.int().min(1).max(48).default(4) }),
   returns: z.object({ url: z.string(), until: Moment }),
-  fails: [...ofHost, 'TOO_MANY_ATTEMPTS'],
+  fails: ofHost,
 })
 
 export const revokeInvitation = operation({

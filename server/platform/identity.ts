@@ -50,6 +50,8 @@ interface PostRow {
 const postColumns = sql`p.id as "postId", p.role, p.node_id, p.from_day as "from", p.until_day as "until"`
 /** A post ends on a day; so that it ends at once, that day was yesterday. */
 const ended = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
+/** Of session `s` and its account `a`. */
+const goesOn = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null`
 const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 
 /**
@@ -135,7 +137,7 @@ export class Identity {
       join platform.session s on s.token_hash = asked.token_hash and s.device_id = asked.device_id
       join platform.account a on a.id = s.account_id
       left join platform.post p on p.account_id = a.id and ${heldToday}
-      where s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null order by asked.n, p.granted_at, p.id`)
+      where ${goesOn} order by asked.n, p.granted_at, p.id`)
     const stale = [...new Set(rows.filter((row) => row.stale).map((row) => row.sessionId))]
     // Written down once a day, so that recognising people stays a read; one that another group is writing down is left to it.
     // Should the last second of it be lost in a power cut, nobody minds: the answer need not wait for the disk.
@@ -155,6 +157,14 @@ export class Identity {
       const { accountId, name, subjectId, personId, sessionId, provenAt } = row
       return { id: accountId, name, subjectId, personId, sessionId, provenAt, posts: posts.get(accountId) ?? [] }
     })
+  }
+
+  /** Whose this session is, with the posts of today; undefined when it has ended. For what outlasts the request that began it. */
+  async ofSession(ctx: Context, sessionId: string): Promise<Account | undefined> {
+    const account = await ctx.find(sql<Omit<Account, 'posts'>>`
+      select a.id, a.name, a.subject_id, a.person_id, s.id as "sessionId", s.proven_at
+      from platform.session s join platform.account a on a.id = s.account_id where s.id = ${sessionId} and ${goesOn}`)
+    return account && { ...account, posts: await this.posts(ctx, account.id) }
   }
 
   /** The posts an account holds today. */

@@ -11,6 +11,8 @@ export interface Grant {
   mayPublish: boolean
   /** Their stay ends then at the latest, and the page asks for a new grant. Default: it does not end. */
   until?: Date
+  /** What it was given on, such as a session: `list` says it again, so that the module can ask whether that still holds. The page can read it. */
+  basis?: string | undefined
 }
 
 interface OfPerson {
@@ -33,7 +35,7 @@ export type VideoEvent =
 
 export interface OpenRoom {
   room: string
-  present: { person: string; since: Date }[]
+  present: { person: string; since: Date; basis: string | undefined }[]
   /** Who is recorded whenever they are there. */
   recorded: string[]
 }
@@ -48,7 +50,7 @@ export interface VideoEngine {
   /** Everybody is told and leaves, recordings end. */
   close(room: string): Promise<void>
   list(): Promise<OpenRoom[]>
-  /** A signed text for `joinRoom` of the page (web/shared/video). It lets in for one minute, while the room is open. */
+  /** A signed text for `joinRoom` of the page (web/shared/video). It lets in once, within one minute, while the room is open. */
   grant(grant: Grant): string
   /** They are told and leave, and grants given so far let them in no more. A new one does. */
   throwOut(room: string, person: string): Promise<void>

@@ -9,7 +9,7 @@ export type Sign = (text: string) => Buffer
 /** Moments in milliseconds. */
 export type Granted = Omit<Grant, 'until'> & { issuedAt: number; until?: number | undefined }
 
-const goodMilliseconds = 60_000
+export const goodMilliseconds = 60_000
 
 /** @throws RangeError when it is not the name of a room; it names a folder too */
 export function mustBeRoom(room: string): string {
@@ -17,9 +17,9 @@ export function mustBeRoom(room: string): string {
   return room
 }
 
-export function writeGrant(sign: Sign, { room, person, name, mayPublish, until }: Grant): string {
+export function writeGrant(sign: Sign, { room, person, name, mayPublish, until, basis }: Grant): string {
   if (person === '' || person.length > 100) throw new RangeError('the key of a person has 1 to 100 characters')
-  const granted: Granted = { room, person, name: name.slice(0, 200), mayPublish, issuedAt: Date.now(), until: until?.getTime() }
+  const granted: Granted = { room, person, name: name.slice(0, 200), mayPublish, basis, issuedAt: Date.now(), until: until?.getTime() }
   const text = `${mustBeRoom(room)}.${Buffer.from(JSON.stringify(granted)).toString('base64url')}`
   return `${text}.${sign(text).toString('base64url')}`
 }

@@ -81,8 +81,15 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
     if (admitted === undefined) page.hangUp()
   }
 
+  /** Counts a frame of any kind. One that floods is not waited for to say goodbye. */
+  function floods(): boolean {
+    if (++said.messages > most.messages) socket.terminate()
+    return said.messages > most.messages
+  }
+
+  socket.on('ping', floods).on('pong', floods)
   socket.on('message', (data: Buffer) => {
-    if (++said.messages > most.messages) return lose()
+    if (floods() || !page.isOpen) return
     const message = read(data)
     if (admitted === undefined) return message?.type === 'hello' && !hasSaidHello ? void hello(message.grant) : lose()
     silent = 0

@@ -22,6 +22,7 @@ export interface Note {
   room: string
   person: string
   since: number
+  basis?: string | undefined
   end?: { at: number; why: Why }
 }
 

@@ -82,7 +82,7 @@ export class Room {
     const before = this.#seats.get(person)
     if (before !== undefined) this.leave(before, 'elsewhere')
     const seat: Seat = {
-      stay: this.#note('stay', person),
+      stay: { ...this.#note('stay', person), basis: granted.basis },
       granted,
       page,
       self: { isMuted: true, shows: null, signs: {} },

@@ -12,6 +12,9 @@ import type { FromPage } from '#contract/video'
 import { type OpenTestHouse, openTestHouse } from '#house'
 import { clockAhead, setClock } from '#platform'
 import { joinLightly } from '../test/lightClient.ts'
+import { withoutCandidates } from './media/sdp.ts'
+import { rtcp, types } from './media/rtcp.ts'
+import { Stream } from './media/up.ts'
 import type { Grant, Video, VideoEvent } from './index.ts'
 
 let t: OpenTestHouse
@@ -100,6 +103,27 @@ test('packets and words reach the others in the room; who only watches sends wor
   await expect.poll(() => a.participants.map(({ key }) => key).sort()).toEqual(['a', 'w'])
   expect(video.pid).toBe(pid)
   await Promise.all([a, w, elsewhere].map((client) => client.leave()))
+})
+
+test('a grant lets in once, and a flood of pings is cut off', async () => {
+  const { room, grant } = await openRoom()
+  const given = grant('w', watching)
+  await (await joinLightly(url, given)).leave()
+  await expect(joinLightly(url, given)).rejects.toThrow('not let in')
+  const stranger = new WebSocket(`${url.replace('http', 'ws')}/api/video/${room}`).on('error', () => {})
+  await once(stranger, 'open')
+  for (let n = 0; n < 200; n++) stranger.ping()
+  await expect.poll(() => stranger.readyState, { timeout: 3000 }).toBe(WebSocket.CLOSED)
+})
+
+test('the media process calls no address that a page names, and multiplies no flood of reports', () => {
+  for (const end of ['', '\r\r\n', '\u2028\n'])
+    expect(withoutCandidates(`a=mid:0\r\na=candidate:1 1 UDP 1 10.0.0.1 53 typ host${end}`)).toBe('a=mid:0\r\n')
+  const stream = new Stream(true, () => {})
+  let passed = 0
+  stream.takers.add({ take() {}, takeClock: () => void (passed += 1) })
+  stream.hear(Buffer.concat(Array.from({ length: 40 }, () => rtcp(types.senderReport, 0, [0, 1, 2, 3, 4, 5]))), 1000)
+  expect(passed).toBe(1)
 })
 
 test('another process of the house records, speaks, throws out and closes', async () => {

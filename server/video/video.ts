@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream'
 import type { Logger } from 'pino'
 import type { WebSocket, WebSocketServer } from 'ws'
 import type { Grant, OpenRoom, VideoEngine, VideoEvent } from './engine.ts'
-import { type Granted, readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
+import { goodMilliseconds, type Granted, readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
 import { type Admitted, serveLine } from './line.ts'
 import type { MediaSettings } from './media/orders.ts'
 import { MediaProcess } from './mediaProcess.ts'
@@ -55,6 +55,8 @@ export class Video implements VideoEngine {
   readonly #rooms = new Map<string, Room>()
   #sockets: Promise<WebSocketServer> | undefined
   readonly #unknown = new Set<WebSocket>()
+  /** Grants that have been shown, and when each was given: every stay costs rows and a connection, so modules count what they give. */
+  readonly #spent = new Map<string, number>()
   #timer: NodeJS.Timeout | undefined
   #hasStopped = false
 
@@ -88,7 +90,7 @@ export class Video implements VideoEngine {
         present: stays
           .filter((stay) => stay.room === room)
           .toSorted((a, b) => a.since - b.since)
-          .map(({ person, since }) => ({ person, since: new Date(since) })),
+          .map(({ person, since, basis }) => ({ person, since: new Date(since), basis })),
         recorded: (await this.#book.read(room))?.recorded ?? [],
       })),
     )
@@ -182,17 +184,23 @@ export class Video implements VideoEngine {
     await intercom?.listen(this.#overhear).catch(this.#complain)
     const ordered = await this.#book.read(granted.room)
     if (!page.isOpen || this.#hasStopped) return undefined
+    const which = `${granted.room} ${granted.person} ${granted.issuedAt}`
+    if (this.#spent.has(which)) return undefined
     const room =
       this.#rooms.get(granted.room) ?? new Room(granted.room, { media: this.#media, owed: this.#owed, relay: settings?.relay, log })
     this.#rooms.set(granted.room, room)
     const seat = ordered === undefined ? 'closed' : room.enter(granted, page, ordered)
-    if (typeof seat !== 'string') return { room, seat }
+    if (typeof seat !== 'string') {
+      this.#spent.set(which, granted.issuedAt)
+      return { room, seat }
+    }
     page.tell({ type: 'end', why: seat })
     return undefined
   }
 
   /** Done every few seconds: what is owed is told, and what the intercom may have lost is read from the book. */
   async keep(): Promise<void> {
+    for (const [which, issuedAt] of this.#spent) if (Date.now() > issuedAt + 2 * goodMilliseconds) this.#spent.delete(which)
     await this.#owed.keep()
     for (const [id, room] of this.#rooms) {
       if (room.isEmpty) this.#rooms.delete(id)

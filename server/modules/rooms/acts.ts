@@ -1,21 +1,20 @@
 /** What is done in a room: writing, recording by consent, removing somebody, ending it. */
-import { attempt, cannot, type Context, forgetFiles, insert, type Services, sql } from '#platform'
+import { cannot, type Context, forgetFiles, insert, sql } from '#platform'
 import { alignAfter, type Engine } from './engine.ts'
 import { stopRinging } from './rings.ts'
 import { announce, happened, itself, keptMonths, keyOf, of, type Room } from './room.ts'
-import { getSeat, type Seat } from './seats.ts'
+import { getSeat, isHere, type Seat } from './seats.ts'
 
-/** Lines of one seat in a minute. */
-const mostLines = 30
-
-export async function write(ctx: Context, { secrets }: Services, room: Room, seat: Seat, id: string, text: string): Promise<void> {
-  await attempt(ctx, 'chat', secrets.passing('seat', seat.id), mostLines, 60)
+export async function write(ctx: Context, room: Room, seat: Seat, id: string, text: string): Promise<void> {
   const message = { ...keyOf(room), id, at: ctx.now, seatId: seat.id, text: { zh: text, en: text } }
   await ctx.query(sql`${insert('rooms.message', message)} on conflict do nothing`)
 }
 
-const forgetConsents = (ctx: Context, room: Room) =>
-  ctx.query(sql`update rooms.seat set consents = null where ${of(room)} and consents is not null`)
+const askAnew = (ctx: Context, room: Room) => ctx.query(sql`update rooms.seat set consents = null where ${of(room)}`)
+
+/** A yes ends with its recording. A no stands until the next, and silence was one: or a host would stop it, take the picture, and begin again. */
+const keepRefusals = (ctx: Context, room: Room) =>
+  ctx.query(sql`update rooms.seat set consents = nullif(consents is true, true) where ${of(room)}`)
 
 const setConsent = (ctx: Context, room: Room, seat: Seat, consents: boolean) =>
   ctx.query(sql`
@@ -27,7 +26,7 @@ export async function setRecording(ctx: Context, engine: Engine, room: Room, hos
   await ctx.query(
     sql`update rooms.room set recording_since = ${on ? ctx.now : null}, recording_seat_id = ${on ? host.id : null} where ${itself(room)}`,
   )
-  await forgetConsents(ctx, room)
+  await (on ? askAnew : keepRefusals)(ctx, room)
   if (on) await setConsent(ctx, room, host, true)
   await announce(
     ctx,
@@ -65,17 +64,18 @@ export async function consent(ctx: Context, engine: Engine, room: Room, seat: Se
   await alignAfter(ctx, engine, room)
 }
 
-/** With both seats of that person. A guest's link ends with it, or they would come back under another name. */
+/** With both seats of that person. A guest's link ends with it, and its seats in which nobody sits, or they would come back under another name. */
 export async function setRemoved(ctx: Context, engine: Engine, room: Room, host: Seat, otherId: string, removed: boolean): Promise<void> {
   const other = await getSeat(ctx, room, otherId)
   if (other.removed === removed) return
   const theirs = sql`${of(room)} and (id = ${other.id} or account_id = ${other.accountId})`
   if (removed && (await ctx.find(sql`select from rooms.seat where ${theirs} and part = 'HOST'`)))
     throw notForThisPart('主持人不能被请离开。', 'A host cannot be removed.')
-  await ctx.query(sql`update rooms.seat set removed = ${removed}, consents = null where ${theirs}`)
+  await ctx.query(sql`update rooms.seat set removed = ${removed}, consents = nullif(consents, true) where ${theirs}`)
   if (removed) {
-    await ctx.query(sql`
-      update rooms.invitation set until = least(until, ${ctx.now}) where ${of(room)} and id in (select invitation_id from rooms.seat where ${theirs})`)
+    const link = sql`(select invitation_id from rooms.seat where ${theirs})`
+    await ctx.query(sql`update rooms.invitation set until = least(until, ${ctx.now}) where ${of(room)} and id in ${link}`)
+    await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and invitation_id in ${link} and not ${isHere}`)
     await announce(ctx, room, { zh: `${host.name}请${other.name}离开了。`, en: `${host.name} has removed ${other.name}.` })
   }
   await happened(ctx, removed ? 'rooms.seat.removed' : 'rooms.seat.restored', room)
@@ -87,7 +87,7 @@ export async function close(ctx: Context, engine: Engine, room: Room): Promise<v
   if (room.endedAt !== null) return
   await ctx.query(sql`
     update rooms.room set ended_at = ${ctx.now}, recording_since = null, recording_seat_id = null, shown_id = null where ${itself(room)}`)
-  await forgetConsents(ctx, room)
+  if (room.recordingSince !== null) await keepRefusals(ctx, room)
   await stopRinging(ctx, room)
   await ctx.query(sql`delete from rooms.invitation where ${of(room)}`)
   await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and part = 'GUEST'`)

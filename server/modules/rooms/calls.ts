@@ -64,10 +64,12 @@ export async function call(ctx: Context, services: Services, callId: string, { o
   return { roomId: id }
 }
 
-/** A call is of whoever made it, who hosts; those for whom it rang take part. */
+/** A call is of whoever made it, who hosts; those for whom it rang take part. Each while they are in office. */
 export const ofCalls: RoomKind = {
   async partOf(ctx, room) {
-    if (room.subjectId === ctx.account.id) return 'HOST'
+    const offices = ctx.account.posts.filter(({ role }) => callers.includes(role))
+    if (room.subjectId === ctx.account.id) return offices.length > 0 ? 'HOST' : undefined
+    if (!offices.some(({ node }) => node.id === room.organisationId)) return undefined
     return (await ctx.find(sql`select from rooms.ring where ${of(room)} and account_id = ${ctx.account.id}`)) ? 'MEMBER' : undefined
   },
   mayReview: async (ctx, room) =>

@@ -5,6 +5,7 @@
 import { type Context, DomainError, type Sentence, sql } from '#platform'
 import { close } from './acts.ts'
 import { alignAfter, type Engine, tellRoom } from './engine.ts'
+import { revokeAll } from './invitations.ts'
 import { picturesIn, recordingsIn } from './kept.ts'
 import { ringInto, rungIn } from './rings.ts'
 import { announce, findRoom, inRoom, of, type Room } from './room.ts'
@@ -71,11 +72,12 @@ export const recordingsOf = async (ctx: Context, roomId: string) => (await ifOpe
 /** Pictures taken into the evidence; each id is that of its file. */
 export const picturesOf = async (ctx: Context, roomId: string) => (await ifOpened(ctx, roomId, picturesIn)) ?? []
 
-/** Somebody has lost the right to be there: they leave at once, and the key they hold opens nothing more. */
+/** Somebody has lost the right to be there: they leave at once, and the key they hold opens nothing more. With a host go the links and their guests. */
 export async function putOut(ctx: Context, engine: Engine, roomId: string, accountId: string): Promise<void> {
   const work = async (part: Context, room: Room) => {
-    await part.query(sql`update rooms.seat set removed = true, consents = null where ${of(room)} and account_id = ${accountId}`)
-    await alignAfter(part, engine, room)
+    const seats = await part.query(sql<{ part: string }>`
+      update rooms.seat set removed = true, consents = nullif(consents, true) where ${of(room)} and account_id = ${accountId} returning part`)
+    await (seats.some((seat) => seat.part === 'HOST') ? revokeAll : alignAfter)(part, engine, room)
   }
   await ifOpened(ctx, roomId, work, true)
 }

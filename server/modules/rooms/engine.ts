@@ -12,7 +12,7 @@ const news = { changed: true }
 /** The work on each room that is under way: the later reading must reach the engine later. */
 const aligning = new Map<string, Promise<void>>()
 
-/** Tells the engine whether the room is open, who is out and who is recorded, and the pages that something has changed. */
+/** Tells the engine whether the room is open, who is out and who is recorded. */
 export function align({ video, pool }: Engine, id: string): Promise<void> {
   const work = async () => {
     const { room, seats } = await transact(pool, (outer) =>
@@ -23,16 +23,20 @@ export function align({ video, pool }: Engine, id: string): Promise<void> {
         ),
       })),
     )
-    if (room.endedAt !== null) return video.close(id)
+    if (room.endedAt !== null) {
+      await video.close(id)
+      return
+    }
     await video.open(id)
     await video.record(id, room.recordingSince === null ? [] : seats.filter(({ removed }) => !removed).map((seat) => seat.id))
     for (const seat of seats) if (seat.removed) await video.throwOut(id, seat.id)
-    return video.send(id, news)
   }
   const mine = (aligning.get(id) ?? Promise.resolve()).then(work, work).finally(() => aligning.get(id) === mine && aligning.delete(id))
   aligning.set(id, mine)
   return mine
 }
+
+const alignAndTell = (engine: Engine, id: string) => align(engine, id).then(() => engine.video.send(id, news))
 
 /** After the commit, those in the room read it again. */
 export function tellRoom(ctx: Context, { video, log }: Engine, { id }: Room): void {
@@ -42,10 +46,10 @@ export function tellRoom(ctx: Context, { video, log }: Engine, { id }: Room): vo
 /** After the commit the engine follows: at once, and by a job too, since a withdrawn consent must hold though this process dies. */
 export async function alignAfter(ctx: Context, engine: Engine, { id }: Room): Promise<void> {
   await addJob(ctx, 'rooms.align', { id }, { key: `rooms.align:${id}` })
-  ctx.after(() => void align(engine, id).catch((error: unknown) => engine.log.warn({ error }, 'a room is left to its job')))
+  ctx.after(() => void alignAndTell(engine, id).catch((error: unknown) => engine.log.warn({ error }, 'a room is left to its job')))
 }
 
-export const alignJob = (engine: Engine): Job => ({ name: 'rooms.align', steps: (_within, { id }) => align(engine, String(id)) })
+export const alignJob = (engine: Engine): Job => ({ name: 'rooms.align', steps: (_within, { id }) => alignAndTell(engine, String(id)) })
 
 interface Sitter {
   name: string

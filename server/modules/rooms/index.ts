@@ -3,6 +3,7 @@ import type { Module } from '#platform'
 import { ofCalls } from './calls.ts'
 import { alignJob, hear } from './engine.ts'
 import { forgetJob, tidyJob } from './kept.ts'
+import { lapsedJob } from './lapsed.ts'
 import { toAnswer, wakeJob } from './rings.ts'
 import { roomKinds } from './room.ts'
 import { routes } from './routes.ts'
@@ -19,5 +20,5 @@ export const rooms: Module = {
   provides: () => void roomKinds.set('call', ofCalls),
   whileOpen: (services) => Promise.resolve(services.video.listen((event) => hear(services, event))),
   tasks: toAnswer,
-  jobs: (services) => [alignJob(services), wakeJob(services), forgetJob, tidyJob(services)],
+  jobs: (services) => [alignJob(services), wakeJob(services), forgetJob, tidyJob(services), lapsedJob(services)],
 }

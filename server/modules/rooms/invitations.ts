@@ -1,6 +1,6 @@
 /** A link that lets guests in without an account. The secret stands behind its `#`, which no server and no proxy is sent. */
 import { cannot, type Context, DomainError, hashOf, idOf, insert, type Services, sql } from '#platform'
-import { alignAfter } from './engine.ts'
+import { alignAfter, type Engine } from './engine.ts'
 import { announce, happened, inRoom, keyOf, mustBeOpen, of, type Room } from './room.ts'
 import { getSeat, removed, roomBySecret, type Seat, secretOf } from './seats.ts'
 
@@ -33,6 +33,13 @@ export async function revoke(ctx: Context, services: Services, room: Room, id: s
   await alignAfter(ctx, services, room)
 }
 
+/** A host has seen every link, so when one loses the right to be there, all end and their guests leave. */
+export async function revokeAll(ctx: Context, engine: Engine, room: Room): Promise<void> {
+  await ctx.query(sql`update rooms.invitation set until = least(until, ${ctx.now}) where ${of(room)}`)
+  await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and part = 'GUEST'`)
+  await alignAfter(ctx, engine, room)
+}
+
 const over = () =>
   cannot(
     'INVITATION_OVER',
@@ -40,25 +47,31 @@ const over = () =>
     'This invitation has expired or was revoked; ask for a new one.',
   )
 
-/** Work of whoever holds a link that is good now. */
+/** Work of whoever holds a link that is good now, which is after any wait for the room: it may have been revoked meanwhile. */
 export const invited = <T>(
   outer: Context,
   services: Services,
   id: string,
   work: (ctx: Context, room: Room, byName: string) => Promise<T>,
+  changes = false,
 ) =>
-  inRoom(outer, roomBySecret(outer, services.secrets, 'invitation', id), async (ctx, room) => {
-    mustBeOpen(room)
-    const good = await ctx.find(
-      sql<{ byName: string }>`select by_name from rooms.invitation where ${of(room)} and id = ${id} and until > ${ctx.now}`,
-    )
-    if (good === undefined) throw over()
-    return work(ctx, room, good.byName)
-  })
+  inRoom(
+    outer,
+    roomBySecret(outer, services.secrets, 'invitation', id),
+    async (ctx, room) => {
+      mustBeOpen(room)
+      const good = await ctx.find(
+        sql<{ byName: string }>`select by_name from rooms.invitation where ${of(room)} and id = ${id} and until > ${new Date()}`,
+      )
+      if (good === undefined) throw over()
+      return work(ctx, room, good.byName)
+    },
+    changes,
+  )
 
 /** @param guestId made by the guest's device, and known to nobody else: the same guest has the same seat */
-export const enterAsGuest = (outer: Context, services: Services, invitationId: string, guestId: string, name: string) =>
-  invited(outer, services, invitationId, async (ctx, room) => {
+export const enterAsGuest = (outer: Context, services: Services, invitationId: string, guestId: string, name: string) => {
+  const work = async (ctx: Context, room: Room) => {
     const id = idOf(hashOf([room.id, 'guest', invitationId.toLowerCase(), guestId]))
     const others = await ctx.query(sql`select from rooms.seat where ${of(room)} and invitation_id = ${invitationId} and id <> ${id}`)
     if (others.length >= most.guests) throw over()
@@ -67,4 +80,6 @@ export const enterAsGuest = (outer: Context, services: Services, invitationId: s
     )
     if ((await getSeat(ctx, room, id)).removed) throw removed()
     return { seatId: id, key: secretOf(services.secrets, 'seat', room.id, id) }
-  })
+  }
+  return invited(outer, services, invitationId, work, true)
+}

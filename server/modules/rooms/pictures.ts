@@ -2,7 +2,7 @@
 import { cannot, type Context, DomainError, hashOf, holdStrangersFiles, idOf, insert, type Services, sql, strangers } from '#platform'
 import { notForThisPart } from './acts.ts'
 import { announce, happened, itself, keyOf, of, type Room } from './room.ts'
-import { getSeat, type Seat } from './seats.ts'
+import { getSeat, isThere, type Seat } from './seats.ts'
 
 /** Of one room, of each use. */
 const mostPictures = 200
@@ -10,11 +10,16 @@ const mostPictures = 200
 /** One transaction at the caller's seat, in a room that is open. */
 export type Seated = <T>(work: (ctx: Context, room: Room, seat: Seat) => Promise<T>) => Promise<T>
 
-/** Whose camera may be photographed by this seat. While a recording runs, only that of somebody who consents to it. */
+/** Whose camera may be photographed by this seat: of somebody who is there, consents to the recording that runs, and has not refused the last. */
 async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Promise<Seat> {
   if (seat.part === 'GUEST') throw notForThisPart('来宾不能拍照留证。', 'A guest takes no pictures for the evidence.')
   const subject = await getSeat(ctx, room, ofId)
-  if (room.recordingSince !== null && subject.consents !== true)
+  if (subject.part === 'WATCHER' || subject.removed || !(await isThere(ctx, room, subject)))
+    throw notForThisPart(
+      `${subject.name}现在没有画面，等这一方连上再拍。`,
+      `${subject.name} shows nothing now; take the picture when they are connected.`,
+    )
+  if (!(subject.consents ?? room.recordingSince === null))
     throw cannot(
       'NO_CONSENT',
       `${subject.name}没有同意录像，不能留下这一方的画面。请用文字记下看到的情况。`,

@@ -57,6 +57,13 @@ async function answered() {
   return { roomId, host, called: await enter(secretary, roomId) }
 }
 
+/** Sits down, and waits until the other one's roster says so. */
+async function sitSeen(sitter: Sitter, by: Sitter) {
+  const sitting = await sitter.sit(origin)
+  await expect.poll(async () => (await by.sees()).people.find(({ seatId }) => seatId === sitter.seatId)?.here, patience).toBe(true)
+  return sitting
+}
+
 afterEach(() => later(sql`update rooms.ring set state = 'MISSED' where state = 'RINGING'`))
 
 describe('a call', () => {
@@ -215,6 +222,76 @@ describe('in a room', () => {
     await expect.poll(() => back.ending, patience).toBe('thrownOut')
   })
 
+  test('who has lost the post, or was signed out, does nothing more with the key and does not stay; the links of a host go too', async () => {
+    const leaving = await home.signIn('RECORDER', '甲村党支部', { name: '卸任的' })
+    const { roomId, host } = await ringBranch()
+    const lost = await secretary.elsewhere(home.house)
+    const [former, stolen, staying] = [await enter(leaving, roomId), await enter(lost, roomId), await enter(recorder, roomId)]
+    const guest = await enterByLink(home.stranger, (await invite(host)).url, '来宾')
+    const sittings = await Promise.all([former, stolen, host, guest, staying].map((sitter) => sitSeen(sitter, staying)))
+    const endPost = async ({ postId }: Person) => {
+      await home.inside((ctx) => home.house.services.identity.endPost(ctx, postId))
+      home.house.services.forget()
+    }
+    await Promise.all([endPost(leaving), lost.call(signOut)])
+    for (const operation of [rooms.getRoom, rooms.getGrant]) expect(await former.refusal(operation)).toMatchObject({ status: 404 })
+    await doJob('rooms.putOutLapsed')
+    const out = () => sittings.map(({ ending }) => ending === 'thrownOut')
+    await expect.poll(out, patience).toEqual([true, true, false, false, false])
+    await endPost(caller)
+    expect(await host.refusal(rooms.putRecording, { body: { on: true } })).toMatchObject({ status: 404 })
+    await doJob('rooms.putOutLapsed')
+    await expect.poll(out, patience).toEqual([true, true, true, true, false])
+  })
+
+  test('a guest reads nothing unseen, and keeps no spare seat; a host who is put out does not come back by their own link', async () => {
+    const { roomId, host, called } = await answered()
+    const { url } = await invite(host)
+    const [guest, spare] = [await enterByLink(home.stranger, url, '来宾'), await enterByLink(home.stranger, url, '另一个')]
+    await called.says('内部的话')
+    await called.do(rooms.putPicture, { params: { pictureId: randomUUID() }, body: await picture() })
+    const page = { params: { pictureId: (await host.sees()).shown?.pictureId ?? '' } }
+    await guest.says('进不来')
+    expect(await guest.sees()).toMatchObject({ messages: [{ name: '来宾' }], shown: null })
+    expect(await guest.refusal(rooms.getShown, page)).toMatchObject({ status: 404 })
+    await sitSeen(guest, host)
+    expect(await guest.sees()).toMatchObject({ messages: [{ name: '李阿普' }, { name: '来宾' }], shown: page.params })
+    await host.do(rooms.putRemoval, { params: { otherId: guest.seatId }, body: { removed: true } })
+    expect(await spare.refusal(rooms.getGrant)).toMatchObject({ code: 'REMOVED' })
+    const { invitationId, secret } = readLink((await invite(host)).url)
+    await transact(home.house.pool, (ctx) => putOut(ctx, home.house.services, roomId, caller.accountId))
+    expect(await home.stranger.refusal(rooms.getInvitation, { params: { invitationId }, secret })).toMatchObject({
+      code: 'INVITATION_OVER',
+    })
+  })
+
+  test('nobody keeps a room busy without end, and a consent can be withdrawn all the same', async () => {
+    const { host } = await ringBranch()
+    const guest = await enterByLink(home.stranger, (await invite(host)).url, '来宾')
+    await host.do(rooms.putRecording, { body: { on: true } })
+    const yes = { body: { consents: true } }
+    await guest.do(rooms.putConsent, yes)
+    await guest.do(rooms.getGrant)
+    // The next minute too, should this one end meanwhile.
+    await later(sql`
+      insert into platform.attempt (kind, key, window_start, count)
+      select kind, key, window_start + n * interval '1 minute', 1000 from platform.attempt, generate_series(0, 1) n
+      where key = ${home.house.services.secrets.passing('seat', guest.seatId)} group by 1, 2, 3
+      on conflict (kind, key, window_start) do update set count = 1000`)
+    await guest.do(rooms.putConsent, { body: { consents: false } })
+    for (const [operation, given] of [
+      [rooms.putConsent, yes],
+      [rooms.getGrant, {}],
+      [rooms.putShownAway, { params: { pictureId: randomUUID() } }],
+    ] as const)
+      expect(await guest.refusal(operation, given)).toMatchObject({ status: 429 })
+    for (const text of ['\u0000', '\ud800'])
+      expect(
+        (await caller.ask(rooms.putMessage, { params: { seatId: host.seatId, messageId: randomUUID() }, body: { text }, secret: host.key }))
+          .status,
+      ).toBeLessThan(500)
+  })
+
   test('a page is shown to all and goes with the room; a picture for the evidence is announced and stays', async () => {
     const { roomId, host, called } = await answered()
     const page = { params: { pictureId: randomUUID() }, body: await picture() }
@@ -225,6 +302,8 @@ describe('in a room', () => {
     const pdf = { params: { pictureId: randomUUID() }, body: Buffer.from('%PDF-1.4') }
     expect((await called.refusal(rooms.putPicture, pdf)).title).toContain('拍一张照片')
     const taken = { params: { pictureId: randomUUID() }, query: { of: called.seatId }, body: page.body }
+    expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NOT_FOR_THIS_PART' })
+    await sitSeen(called, host)
     await host.do(rooms.putPicture, taken)
     await host.do(rooms.putPicture, taken)
     expect((await called.sees()).messages.map(({ text }) => text.zh)).toEqual(['周丽萍拍下了李阿普的画面，留作佐证。'])
@@ -252,6 +331,9 @@ describe('a recording', () => {
     expect((await host.sees()).messages.at(-1)?.text.zh).toBe('李阿普不同意录像：不录这一方的声音和画面，照常参加。')
     const taken = { params: { pictureId: randomUUID() }, query: { of: called.seatId }, body: await picture() }
     expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NO_CONSENT' })
+    await host.do(rooms.putRecording, { body: { on: false } })
+    expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NO_CONSENT' })
+    await host.do(rooms.putRecording, { body: { on: true } })
     await consent(true)
     await host.do(rooms.putRecording, { body: { on: false } })
     await expect.poll(recorded, patience).toEqual([])

@@ -1,6 +1,17 @@
 import type { Operation, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/rooms'
-import { type Call, type Context, DomainError, done, handle, type Handled, handleInSteps, handleStream, type Services } from '#platform'
+import {
+  attempt,
+  type Call,
+  type Context,
+  DomainError,
+  done,
+  handle,
+  type Handled,
+  handleInSteps,
+  handleStream,
+  type Services,
+} from '#platform'
 import { close, consent, setRecording, setRemoved, write } from './acts.ts'
 import { call } from './calls.ts'
 import { align, tellRoom } from './engine.ts'
@@ -9,30 +20,37 @@ import { getRecord, openKept } from './kept.ts'
 import { putAway, putPicture } from './pictures.ts'
 import { bells, decline } from './rings.ts'
 import { findRoom, happened, mustBeOpen, type Room } from './room.ts'
-import { atSeat, enter, mustHost, removed, type Seat } from './seats.ts'
+import { atSeat, enter, isThere, mustHost, removed, type Seat } from './seats.ts'
 import { view } from './view.ts'
 
 type Work<T> = (ctx: Context, room: Room, seat: Seat) => Promise<T>
 type Act<O> = (ctx: Context, room: Room, seat: Seat, call: Call<O>) => Promise<ReturnsOf<O>>
 
+/** Of one seat in a minute: everybody reads the room again after each change, and each grant is a span. */
+const most = { change: 60, grant: 30 }
+
 export function routes(services: Services): Handled[] {
   const { secrets } = services
   const listen = bells(services)
 
-  /** At a seat that is still theirs, in a room that is open. Of a change, the room is told. */
-  const seated = <T>(outer: Context, seatId: string, changes: boolean, work: Work<T>): Promise<T> => {
-    const inOpenRoom: Work<T> = (ctx, room, seat) => {
+  /** At a seat that is still theirs, in a room that is open. Of a change, the room is told. A refusal to be recorded is never one too many. */
+  const seated = <T>(outer: Context, seatId: string, what: keyof typeof most | 'look' | 'refusal', work: Work<T>): Promise<T> => {
+    const inOpenRoom: Work<T> = async (ctx, room, seat) => {
       mustBeOpen(room)
       if (seat.removed) throw removed()
-      if (changes) tellRoom(ctx, services, room)
+      if (what === 'change' || what === 'grant') await attempt(ctx, `room-${what}`, secrets.passing('seat', seat.id), most[what], 60)
+      if (what === 'change') tellRoom(ctx, services, room)
       return work(ctx, room, seat)
     }
-    return atSeat(outer, secrets, seatId, inOpenRoom, changes)
+    return atSeat(outer, secrets, seatId, inOpenRoom, what === 'change' || what === 'refusal')
   }
   const act = <O extends Operation>(operation: O, work: Act<O>) =>
     handle(operation, (outer, asked) =>
-      seated(outer, (asked.params as Record<string, string>)['seatId'] ?? '', operation.method !== 'GET', (ctx, room, seat) =>
-        work(ctx, room, seat, asked),
+      seated(
+        outer,
+        (asked.params as Record<string, string>)['seatId'] ?? '',
+        operation.method === 'GET' ? 'look' : 'change',
+        (ctx, room, seat) => work(ctx, room, seat, asked),
       ),
     )
   const ofHost = <O extends Operation>(operation: O, work: Act<O>) =>
@@ -59,8 +77,8 @@ export function routes(services: Services): Handled[] {
     ),
     handleInSteps(contract.getGrant, async ({ params }, within) => {
       const grant = await within((ctx) =>
-        seated(ctx, params.seatId, false, (_ctx, room, { id, name, part }) =>
-          Promise.resolve({ room: room.id, person: id, name, mayPublish: part !== 'WATCHER' }),
+        seated(ctx, params.seatId, 'grant', ({ caller }, room, { id, name, part }) =>
+          Promise.resolve({ room: room.id, person: id, name, mayPublish: part !== 'WATCHER', basis: caller.account?.sessionId }),
         ),
       )
       // Made before: somebody who is removed meanwhile is thrown out with it.
@@ -68,15 +86,19 @@ export function routes(services: Services): Handled[] {
       await align(services, grant.room)
       return { grant: given }
     }),
-    act(contract.putConsent, (ctx, room, seat, { body }) => done(consent(ctx, services, room, seat, body.consents))),
-    act(contract.putMessage, (ctx, room, seat, { params, body }) => done(write(ctx, services, room, seat, params.messageId, body.text))),
+    handle(contract.putConsent, (outer, { params, body: { consents } }) =>
+      done(
+        seated(outer, params.seatId, consents ? 'change' : 'refusal', (ctx, room, seat) => consent(ctx, services, room, seat, consents)),
+      ),
+    ),
+    act(contract.putMessage, (ctx, room, seat, { params, body }) => done(write(ctx, room, seat, params.messageId, body.text))),
     handleInSteps(
       contract.putPicture,
       ({ params, query, body }, within) =>
         done(
           putPicture(
             services,
-            (work) => within((ctx) => seated(ctx, params.seatId, true, work)),
+            (work) => within((ctx) => seated(ctx, params.seatId, 'change', work)),
             params.pictureId,
             query.of,
             body as unknown as Buffer,
@@ -84,8 +106,9 @@ export function routes(services: Services): Handled[] {
         ),
       { atOnce: 2, mostWaiting: 32 },
     ),
-    act(contract.getShown, async (ctx, room, _seat, { params, answer }) => {
-      if (room.shownId !== params.pictureId) throw new DomainError('NOT_FOUND')
+    act(contract.getShown, async (ctx, room, seat, { params, answer }) => {
+      if (room.shownId !== params.pictureId || (seat.part === 'GUEST' && !(await isThere(ctx, room, seat))))
+        throw new DomainError('NOT_FOUND')
       answer.kept(await services.files.openHeld(ctx, params.pictureId))
     }),
     act(contract.putShownAway, (ctx, room, seat, { params }) => done(putAway(ctx, room, seat, params.pictureId))),

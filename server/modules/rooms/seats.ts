@@ -38,9 +38,23 @@ export const seatColumns = sql`id, account_id, name, part, since, consents, remo
 export const getSeat = (ctx: Context, room: Room, id: string): Promise<Seat> =>
   ctx.get(sql<Seat>`select ${seatColumns} from rooms.seat where ${of(room)} and id = ${id}`)
 
+/** SQL: is this row of `rooms.seat` in its room now? */
+export const isHere = sql<boolean>`exists (
+  select from rooms.span s where s.county = seat.county and s.room_id = seat.room_id and s.seat_id = seat.id and s.went_at is null)`
+
+export const isThere = async (ctx: Context, room: Room, { id }: Seat): Promise<boolean> =>
+  (await ctx.find(sql`select from rooms.seat where ${of(room)} and id = ${id} and ${isHere}`)) !== undefined
+
+/** What the signed-in person is in this room now. @throws DomainError NOT_FOUND, as if there were no such room */
+export async function partOf(ctx: Context, room: Room) {
+  const may = await roomKinds.get(room.kind)?.partOf(ctx, room)
+  if (may === undefined) throw new DomainError('NOT_FOUND')
+  return may
+}
+
 /**
- * Work of whoever holds the key of this seat. That of somebody with an account serves only while they are signed in; a guest acts as nobody, whoever
- * is signed in on that device.
+ * Work of whoever holds the key of this seat. That of somebody with an account serves only while they are signed in, and as the record of the room says
+ * now; a guest acts as nobody, whoever is signed in on that device.
  */
 export function atSeat<T>(
   outer: Context,
@@ -53,7 +67,11 @@ export function atSeat<T>(
     const seat = await getSeat(ctx, room, seatId)
     if (seat.accountId === null) return ctx.as({ ...ctx.caller, account: null, post: null }, (part) => work(part, room, seat))
     if (seat.accountId !== ctx.account.id) throw new DomainError('NOT_FOUND')
-    return work(ctx, room, seat)
+    if (seat.removed || room.endedAt !== null) return work(ctx, room, seat)
+    const may = await partOf(ctx, room)
+    const part = seat.part === 'WATCHER' ? seat.part : may
+    if (part !== seat.part) await ctx.query(sql`update rooms.seat set part = ${part} where ${of(room)} and id = ${seat.id}`)
+    return work(ctx, room, { ...seat, part })
   }
   return inRoom(outer, roomBySecret(outer, secrets, 'seat', seatId), seated, changes)
 }
@@ -65,11 +83,10 @@ export function mustHost({ part }: Seat): void {
   if (part !== 'HOST') throw cannot('NOT_HOST', '这件事只有主持人能做。', 'Only a host can do that.')
 }
 
-/** Seats the signed-in person as the record of the room says. Somebody who may not enter is told that there is no such room. */
-export const enter = (outer: Context, secrets: Secrets, roomId: string, watches: boolean): Promise<z.output<typeof Given>> =>
-  inRoom(outer, roomId, async (ctx, room) => {
-    const may = await roomKinds.get(room.kind)?.partOf(ctx, room)
-    if (may === undefined) throw new DomainError('NOT_FOUND')
+/** Seats the signed-in person as the record of the room says. The room is held, or a second seat could slip past a removal. */
+export function enter(outer: Context, secrets: Secrets, roomId: string, watches: boolean): Promise<z.output<typeof Given>> {
+  const work = async (ctx: Context, room: Room) => {
+    const may = await partOf(ctx, room)
     mustBeOpen(room)
     const { id: accountId, name } = ctx.account
     if (await ctx.find(sql`select from rooms.seat where ${of(room)} and account_id = ${accountId} and removed`)) throw removed()
@@ -80,6 +97,8 @@ export const enter = (outer: Context, secrets: Secrets, roomId: string, watches:
       on conflict (county, room_id, id) do update set name = excluded.name, part = excluded.part`)
     if (part !== 'WATCHER') await answer(ctx, room)
     return { seatId: id, key: secretOf(secrets, 'seat', room.id, id) }
-  })
+  }
+  return inRoom(outer, roomId, work, true)
+}
 
 export const seatIdOf = (room: Room, accountId: string, watches = false): string => idOf(hashOf([room.id, accountId, watches]))

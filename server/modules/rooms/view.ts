@@ -38,11 +38,15 @@ export async function view(ctx: Context, services: Services, room: Room, me: Sea
       shown: null,
       invitations: [],
     }
-  const [people, rung, messages, shown, invitations] = await Promise.all([
-    peopleIn(ctx, room),
+  const people = await peopleIn(ctx, room)
+  const mine = people.find(({ seatId }) => seatId === me.id)
+  // Nobody reads along unseen: a guest who is away has what was written until they went, and their own lines.
+  const isAway = me.part === 'GUEST' && mine?.here !== true
+  const [rung, messages, shown, invitations] = await Promise.all([
     rungIn(ctx, room),
     ctx.query(sql<Omit<View['messages'][number], 'name'>>`
       select id, at, seat_id, text from rooms.message where ${of(room)} ${me.part === 'GUEST' ? sql`and at >= ${me.since}` : sql``}
+        ${isAway ? sql`and (seat_id = ${me.id} or at <= ${mine?.spans.at(-1)?.until ?? null})` : sql``}
       order by at desc, id limit ${mostMessages}`),
     ctx.find(
       sql<
@@ -68,7 +72,7 @@ export async function view(ctx: Context, services: Services, room: Room, me: Sea
     rung: rung.filter(({ state }) => state !== 'ANSWERED'),
     messages: messages.toReversed().map((message) => ({ ...message, name: nameOf(message.seatId) })),
     recording: room.recordingSince === null ? null : { since: room.recordingSince, byName: nameOf(room.recordingSeatId) },
-    shown: shown ?? null,
+    shown: isAway ? null : (shown ?? null),
     invitations: invitations.map((invitation) => ({ ...invitation, url: linkOf(services, room, invitation.id) })),
   }
 }

@@ -1,7 +1,11 @@
 /** The little that is read and changed in session descriptions (RFC 8866). */
 
 /** The server is the one that can be reached: it answers whoever calls with the right password, and calls no address that a page names. */
-export const withoutCandidates = (sdp: string): string => sdp.replaceAll(/^a=(candidate:|end-of-candidates).*\r?\n/gm, '')
+export const withoutCandidates = (sdp: string): string =>
+  sdp
+    .split(/(?<=\n)/)
+    .filter((line) => !/candidate/i.test(line))
+    .join('')
 
 /**
  * Lost sound is asked for again, which browsers do only when told: without it a fifth is gone at 20 % loss. Silence is not sent, so that thirty who

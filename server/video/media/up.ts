@@ -31,6 +31,8 @@ const askAgain = { milliseconds: 50, times: 10 }
 const keyFrameMilliseconds = 500
 /** Five times what a page sends; more would be multiplied by everybody in the room. */
 const mostPacketsASecond = 600
+/** Nor is the sender's clock passed on more often than so. */
+const clockMilliseconds = 100
 const arrivalsExtension = 'http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01'
 
 export class Stream {
@@ -90,6 +92,7 @@ export class Stream {
   hear(compound: Buffer, now: number): void {
     for (const { type, part } of partsOf(compound)) {
       if (type !== types.senderReport || part.length < 28 || part.readUInt32BE(4) !== this.#ssrc) continue
+      if (this.#clock.at > 0 && now - this.#clock.at < clockMilliseconds) return
       this.#clock = { middle: part.readUInt32BE(10), at: now }
       for (const taker of this.takers) taker.takeClock?.(part.readUInt32BE(8), part.readUInt32BE(12), part.readUInt32BE(16))
     }

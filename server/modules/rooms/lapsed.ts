@@ -1,0 +1,32 @@
+/** Sound and picture outlast the request that let them in, so whoever is in a room is asked about again each minute. */
+import { type Context, DomainError, inNameOf, type Job, type Services } from '#platform'
+import { revokeAll } from './invitations.ts'
+import { inRoom, type Room } from './room.ts'
+import { getSeat, partOf } from './seats.ts'
+
+/** Are they still signed in, and does the record of the room still name them? A host whom it names no more takes the links along. */
+async function mayStay(ctx: Context, services: Services, room: Room, seatId: string, sessionId: string): Promise<boolean> {
+  const account = await services.identity.ofSession(ctx, sessionId)
+  if (account === undefined) return false
+  try {
+    await ctx.as({ ...inNameOf(account), record: room.id }, (own) => partOf(own, room))
+    return true
+  } catch (error) {
+    if (!(error instanceof DomainError)) throw error
+    if ((await getSeat(ctx, room, seatId)).part === 'HOST') await revokeAll(ctx, services, room)
+    return false
+  }
+}
+
+export const lapsedJob = (services: Services): Job => ({
+  name: 'rooms.putOutLapsed',
+  cron: '* * * * *',
+  async steps(within) {
+    for (const { room: id, present } of await services.video.list())
+      for (const { person, basis } of present) {
+        if (basis === undefined) continue
+        const stays = await within((outer) => inRoom(outer, id, (ctx, room) => mayStay(ctx, services, room, person, basis), true))
+        if (!stays) await services.video.throwOut(id, person)
+      }
+  },
+})
