@@ -10,10 +10,11 @@ import { enterRoom, getGrant } from '#contract/rooms'
 import { putAct } from '#contract/sync'
 import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
-import { insert, setClock, sql } from '#platform'
+import { doPortion, insert, setClock, sql } from '#platform'
 import { Dice, dayOf } from '#rules'
 import { plainScheme, plantAssessment, tablesShownIn, walledTables } from '../../test/assessment.ts'
 import { holdThemeDay } from '../../test/gathering.ts'
+import { enter } from '../../test/rooms.ts'
 import { type At, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../test/session.ts'
 import { panelChanged } from './life.ts'
 
@@ -134,7 +135,13 @@ test('the video is for the panel, the unit and the office while the session last
     body: { ground: 'KIN' },
   })
   expect(await third.refusal(getGrant, { params: { seatId }, secret: key })).toMatchObject({ code: 'REMOVED' })
+  const origin = await home.house.app.listen({ port: 0, host: '127.0.0.1' })
+  const sittings = await Promise.all([chair, secretary, office].map(async (person) => (await enter(person, params.sessionId)).sit(origin)))
+  const present = async () => (await home.house.services.video.list()).find(({ room }) => room === params.sessionId)?.present
+  await expect.poll(present, { timeout: 10_000 }).toHaveLength(3)
+  for (const job of home.house.jobs) if (job.name === 'rooms.putOutLapsed') await doPortion(home.house.jobsPool, job)
   await takeSessionStep(chair, params, 'END')
+  await expect.poll(() => sittings.map(({ ending }) => ending), { timeout: 10_000 }).toEqual(['closed', 'closed', 'closed'])
   expect(await secretary.refusal(enterRoom, entering)).toMatchObject({ code: 'ROOM_ENDED' })
 })
 
