@@ -1,5 +1,5 @@
 /**
- * `npm run bench:rooms`: what video rooms cost, how late they are, and what a bad line leaves of them. Prints Markdown, in under three minutes.
+ * `npm run bench:rooms`: what video rooms cost, how late they are, and what a bad line leaves of them. Prints Markdown, in about three minutes.
  * `-- load`, `-- lines`, `-- hour`: a part of it. `ENGINE=janus`: the same on Janus.
  */
 import { randomUUID } from 'node:crypto'
