@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import type { Scheme } from '#contract/assessments'
 import type { OpenTestHouse } from '#house'
 import { type Context, insert, type Node } from '#platform'
-import { tables } from '../modules/assessments/tables.ts'
+import { modules } from '../modules.ts'
 
 /** All of it is marked by the panel. */
 export const plainScheme: z.output<typeof Scheme> = {
@@ -37,7 +37,9 @@ export async function plantAssessment(ctx: Context, office: Node, unit: Node, ex
   return { assessmentId, sessionId }
 }
 
-export const walledTables = tables.flatMap(({ table, open }) => (open === undefined ? [table.slice('assessments.'.length)] : []))
+export const walledTables = modules
+  .flatMap(({ name, tables }) => (name === 'assessments' ? tables : []))
+  .flatMap(({ table, open }) => (open === undefined ? [table.slice('assessments.'.length)] : []))
 
 /** The walled tables of which the web side is shown a row. @param scope a path; without, nothing is set */
 export async function tablesShownIn({ url }: OpenTestHouse, scope?: string): Promise<string[]> {

@@ -3,12 +3,13 @@ import { holds } from '#contract/roles'
 import { type Context, type Post, sql } from '#platform'
 import type { Room, RoomKind } from '#rooms'
 import { leads } from './life.ts'
+import { isParty } from './parties.ts'
 import { assessmentOf, seatsOf, type Session } from './read.ts'
 
 async function partInPost(ctx: Context, { county, subjectId, organisationId }: Room, { role, node }: Post) {
   const session = await ctx.find(sql<Session>`select * from assessments.session where county = ${county} and id = ${subjectId}`)
   if (session === undefined) return undefined
-  if (node.id === organisationId && holds(role, 'run:assessment', true)) return 'HOST'
+  if (node.id === organisationId && holds(role, 'run:assessment', true)) return (await isParty(ctx, session)) ? 'MEMBER' : 'HOST'
   if (node.id === session.unitId && holds(role, 'answer:assessment', true)) return 'MEMBER'
   if (node.id !== organisationId || !holds(role, 'score:assessment', true)) return undefined
   const seat = (await seatsOf(ctx, session)).find(({ accountId, recusedAt }) => accountId === ctx.account.id && recusedAt === null)

@@ -6,7 +6,7 @@ import { decideAgreement, listAgreements } from '#contract/agreements'
 import { putFile } from '#contract/files'
 import { declareMyConflict, fillSeats, getPanels, putConflict, putExpert } from '#contract/panels'
 import * as contract from '#contract/sessions'
-import { enterRoom, getGrant } from '#contract/rooms'
+import { endRoom, enterRoom, getGrant } from '#contract/rooms'
 import { putAct } from '#contract/sync'
 import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
@@ -57,6 +57,8 @@ const refusedStep = async (expert: Person, at: At, kind: 'BEGIN' | 'END') =>
 const tasksOf = async (person: Person, { sessionId }: At) =>
   (await person.call(listMyTasks)).items.filter(({ key }) => key.startsWith(`session:${sessionId}`)).map(({ kind }) => kind.split('.')[1])
 const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
+const ofUnitAtOffice = async () =>
+  home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await home.addMembers('甲村党支部', 1))[0] ?? '' })
 const both = (mark: number) => ({ marks: { 1: mark, 2: mark } })
 
 test('evidence opens only to a seat while the assessment is open, the unit sees who opened what, and the sample is drawn once', async () => {
@@ -129,6 +131,10 @@ test('the video is for the panel, the unit and the office while the session last
   await takeSessionStep(chair, params, 'BEGIN')
   const answers = await Promise.all([chair, secretary, office, ...strangers].map((person) => person.ask(enterRoom, entering)))
   expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 404, 404, 404, 404])
+  const fellow = await ofUnitAtOffice()
+  const seat = await fellow.call(enterRoom, entering)
+  const ending = { params: { seatId: seat.seatId }, secret: seat.key }
+  expect(await fellow.refusal(endRoom, ending), 'of the office, and of the unit').toMatchObject({ code: 'NOT_HOST' })
   const { seatId, key } = await third.call(enterRoom, entering)
   await office.call(putConflict, {
     params: { ...ofOffice, accountId: third.accountId, unitId: ofUnit.organisationId },
@@ -326,8 +332,6 @@ const addToPool = ({ ofOffice: { assessmentId } }: Planted, { accountId }: Perso
   const row = { county, assessmentId, path, accountId, name: '替补', memberId: randomUUID(), postId: randomUUID() }
   return home.inside((ctx) => ctx.query(insert('assessments.expert', row)))
 }
-const ofUnitAtOffice = async () =>
-  home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await home.addMembers('甲村党支部', 1))[0] ?? '' })
 
 test('whoever works at the office and belongs to the unit, or sits in its panel, takes nobody out of it and reads no mark there', async () => {
   const [fellow, sitter] = [await ofUnitAtOffice(), await home.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
