@@ -1,12 +1,11 @@
 /** Closing an assessment: no result changes any more, and its experts' posts end. */
-import { findPlaces } from '#agencies'
 import { resultStates } from '#contract/results'
 import { cannot, type Context, type Sentence, type Services, sql, update } from '#platform'
 import { dismissExperts } from './panels/pool.ts'
 import { type Assessment, sessionsOf } from './read.ts'
 import { officeOf, type Standing, standingsOf } from './result.ts'
 
-/** What keeps it open. A unit that was merged or dissolved before its session began has no result to wait for. */
+/** What keeps it open. */
 export async function obstacleTo(
   ctx: Context,
   { county, id, state }: Assessment,
@@ -14,9 +13,7 @@ export async function obstacleTo(
 ): Promise<Sentence | null> {
   if (state === 'CLOSED') return null
   if (state !== 'BEGUN') return { zh: '考核还没有开始。', en: 'The assessment has not begun.' }
-  const waiting = standings.flatMap(({ session }) => (session.state === 'WAITING' ? [session.unitId] : []))
-  const ended = (await findPlaces(ctx, waiting)).flatMap((unit) => (unit.ended ? [unit.id] : []))
-  const open = standings.filter((each) => each.state !== 'FINAL' && !ended.includes(each.session.unitId))
+  const open = standings.filter((each) => each.state !== 'FINAL')
   if (open.length === 0) {
     const appraising = sql`select from assessments.appraisal where county = ${county} and assessment_id = ${id} and state in ('DURING', 'AFTER')`
     if ((await ctx.find(appraising)) === undefined) return null

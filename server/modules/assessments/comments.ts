@@ -160,9 +160,9 @@ async function ofUnit(ctx: Context, unit: Node): Promise<Waiting[]> {
 
 async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
   const open = await ctx.query(sql<Assessment>`
-    select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and state = 'CONSULTING'`)
+    select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and state in ('DRAFT', 'CONSULTING')`)
   return (await Promise.all(open.map((each) => workOn(ctx, each)))).flatMap(({ assessment: { id, title }, next }) => {
-    if (next === null || next.step === 'WAIT' || next.step === 'CONSULT') return []
+    if (next === null || next.step === 'WAIT') return []
     const act = contract.schemeSteps.words[next.step]
     const what = { zh: `${title}：${act.zh}`, en: `${title}: ${act.en}` }
     const href = `/console/scheme?assessment=${id}` + (next.step === 'ANSWER' ? '&part=comments' : '')

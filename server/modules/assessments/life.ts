@@ -18,6 +18,7 @@ import {
   assessmentOf,
   getAssessment,
   getSeated,
+  isVoid,
   type Seat,
   scoresThatCount,
   seatsOf,
@@ -134,6 +135,15 @@ async function begin(ctx: Context, seated: Seated): Promise<void> {
     lock: true,
   })
   mustBeTime({ ...seated, assessment }, ctx.now)
+  if (
+    (await ctx.find(sql`select from assessments.session s where county = ${session.county} and id = ${session.id} and ${isVoid}`)) !==
+    undefined
+  )
+    throw cannot(
+      'WRONG_STATE',
+      `${session.unitName}已经撤销或合并，这一场不用举行了。`,
+      `${session.unitName} was dissolved or merged: this session is not held.`,
+    )
   await ctx.query(sql`
     update assessments.assessment set state = 'BEGUN', version = version + 1
     where county = ${assessment.county} and id = ${assessment.id} and state = 'PUBLISHED'`)

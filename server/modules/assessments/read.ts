@@ -58,10 +58,13 @@ export const getAssessment = (ctx: Context, office: Pick<Node, 'county' | 'id'>,
 export const assessmentOf = (ctx: Context, { county, assessmentId }: Session): Promise<Assessment> =>
   ctx.get(sql<Assessment>`select * from assessments.assessment where county = ${county} and id = ${assessmentId}`)
 
-/** In the order of areas. */
+/** SQL: the unit of the session `s` was merged or dissolved before it began. Such a session is never held. */
+export const isVoid = sql`(s.state = 'WAITING' and exists (select from organisations.organisation o where o.id = s.unit_id and o.dissolved_on is not null))`
+
+/** In the order of areas; none that is void. */
 export const sessionsOf = (ctx: Context, { county, id }: Assessment): Promise<Session[]> =>
   ctx.query(
-    sql<Session>`select * from assessments.session where county = ${county} and assessment_id = ${id} order by area_code, unit_name`,
+    sql<Session>`select * from assessments.session s where county = ${county} and assessment_id = ${id} and not ${isVoid} order by area_code, unit_name`,
   )
 
 /** A session for the office that assesses. @throws DomainError NOT_FOUND */

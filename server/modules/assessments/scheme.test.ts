@@ -171,6 +171,7 @@ describe('a scheme', () => {
       faults: [],
       next: { step: 'SIMULATE' },
     })
+    expect(await tasksOf(office)).toEqual(['试算'])
     expect(await office.refusal(contract.draftAssessment, { params: at, body: { year, from: 'STANDARD' } })).toMatchObject({
       code: 'YEAR_TAKEN',
     })

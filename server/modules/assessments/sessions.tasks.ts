@@ -4,9 +4,9 @@ import { type Context, fewNames, type Node, type Sentence, sql, type Task } from
 import { clockOf, dayOf, leastScores } from '#rules'
 import { panelOf, settles } from './calibration.ts'
 import { isLive, type Seated, type Sitting } from './life.ts'
-import { assessmentOf, listHeld, type Seat, type Session, sessionsOf, whenOf } from './read.ts'
+import { assessmentOf, isVoid, listHeld, type Seat, type Session, sessionsOf, whenOf } from './read.ts'
 
-type Said = Pick<Task, 'title' | 'note' | 'act'> & Partial<Pick<Task, 'due' | 'time'>> & { what: string }
+type Said = Pick<Task, 'title' | 'note' | 'act'> & Partial<Pick<Task, 'due' | 'time' | 'href'>> & { what: string }
 
 const say = (zh: string, en: string): Sentence => ({ zh, en })
 
@@ -23,7 +23,8 @@ export async function listSeated(ctx: Context, office: Node): Promise<(Seated & 
     select s.*, e.account_id, e.name, e.chairs, e.recused_at, e.missed,
       exists (select from assessments.score g where g.county = e.county and g.session_id = e.session_id and g.account_id = e.account_id) as gave
     from assessments.seat e join assessments.session s on s.county = e.county and s.id = e.session_id
-    where e.county = ${office.county} and e.account_id = ${ctx.account.id} and e.recused_at is null order by s.starts_at, s.area_code, s.unit_name`)
+    where e.county = ${office.county} and e.account_id = ${ctx.account.id} and e.recused_at is null and not ${isVoid}
+    order by s.starts_at, s.area_code, s.unit_name`)
   return rows.flatMap((row) =>
     open.filter(({ id }) => id === row.assessmentId).map((assessment) => ({ session: row, assessment, seat: row, gave: row.gave })),
   )
@@ -68,16 +69,32 @@ async function ofExpert(ctx: Context, seated: Seated & { gave: boolean }): Promi
   }
 }
 
+/** A panel ends, marks and settles on its day. Until that is over the office hears only of marks without which it could go on. */
 async function ofOffice(ctx: Context, sitting: Sitting): Promise<Said | undefined> {
   const { session, assessment } = sitting
+  const [unit, act] = [session.unitName, say('去看看', 'Look')]
+  const isOverdue = session.startsAt !== null && dayOf(new Date(session.startsAt)) < dayOf(ctx.now)
+  if (isLive(session)) {
+    const title = say(`${unit}的考核会还没有结束`, `The session of ${unit} was not ended`)
+    const note = say(
+      '请联系专家组。组长不在的，别的专家可以代为主持。',
+      'Speak to its panel. If the chair is away, another expert takes the lead.',
+    )
+    return isOverdue ? { what: 'await', title, note, act } : undefined
+  }
   const panel = await panelOf(ctx, sitting)
-  const [unit, least] = [session.unitName, leastScores(whenOf(assessment))]
-  // A panel marks while it sits, or before its next session: the office hears of it only when enough others have.
-  const awaited = panel.filter(({ owes }) => owes).map(({ name }) => name)
-  if (awaited.length === 0 || panel.filter(({ standing }) => standing === 'GIVEN').length < least) return undefined
+  const owing = panel.filter(({ owes }) => owes)
+  const settling =
+    isOverdue && session.state === 'CALIBRATING' ? panel.filter((seat) => seat.standing === 'GIVEN' && settles(seat, panel)) : []
+  const awaited = (owing.length > 0 ? owing : settling).map(({ name }) => name)
+  const areEnough = panel.filter(({ standing }) => standing === 'GIVEN').length >= leastScores(whenOf(assessment))
+  if (awaited.length === 0 || !(areEnough || isOverdue)) return undefined
   const { zh, en } = fewNames(awaited)
-  const note = say('联系不上的，可以写明原因不再等待。', 'If they cannot be reached, go on without them, with a reason.')
-  return { what: 'await', title: say(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), note, act: say('去看看', 'Look') }
+  const said = { what: 'await', title: say(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), act }
+  if (areEnough)
+    return { ...said, note: say('联系不上的，可以写明原因不再等待。', 'If they cannot be reached, go on without them, with a reason.') }
+  const note = say('联系不上的，登记为不参加，由别人递补。', 'If they cannot be reached, note that they leave: another is drawn.')
+  return { ...said, note, href: `/console/panels?assessment=${assessment.id}` }
 }
 
 async function ofUnit(ctx: Context, session: Session): Promise<Said> {
@@ -104,11 +121,13 @@ export async function sessionTasks(ctx: Context): Promise<Task[]> {
   }
   if (holds(role, 'score:assessment', true)) {
     const all = await listSeated(ctx, node)
-    // Of those that have not begun, only the next, from its day on.
-    const next = all.find(
+    // Of those that have not begun: any whose time is over, and the next from its day on.
+    const due = all.filter(
       ({ session: { state, startsAt } }) => state === 'WAITING' && startsAt !== null && dayOf(new Date(startsAt)) <= dayOf(ctx.now),
     )
-    for (const seated of all.filter((each) => each.session.state !== 'WAITING' || each === next))
+    const next = due.findIndex(({ session }) => Date.parse(session.startsAt ?? '') + (session.minutes ?? 0) * 60_000 > ctx.now.getTime())
+    const shown = next < 0 ? due : due.slice(0, next + 1)
+    for (const seated of all.filter((each) => each.session.state !== 'WAITING' || shown.includes(each)))
       add(seated.session, `/sessions/${seated.session.id}`, await ofExpert(ctx, seated))
   }
   if (holds(role, 'answer:assessment', true)) {
@@ -119,7 +138,7 @@ export async function sessionTasks(ctx: Context): Promise<Task[]> {
   }
   if (holds(role, 'run:assessment', true))
     for (const assessment of (await listHeld(ctx, node)).filter(({ state }) => state === 'BEGUN'))
-      for (const session of (await sessionsOf(ctx, assessment)).filter(({ state }) => state === 'SCORING' || state === 'CALIBRATING'))
+      for (const session of (await sessionsOf(ctx, assessment)).filter(({ state }) => state !== 'WAITING' && state !== 'SETTLED'))
         add(session, `/console/scores?assessment=${assessment.id}&session=${session.id}`, await ofOffice(ctx, { session, assessment }))
   return tasks
 }

@@ -1,7 +1,7 @@
 /** A session from its beginning to settled marks, and its bad luck. */
 import { randomUUID } from 'node:crypto'
 import sharp from 'sharp'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { decideAgreement, listAgreements } from '#contract/agreements'
 import { putFile } from '#contract/files'
 import { declareMyConflict, fillSeats, getPanels, putConflict, putExpert } from '#contract/panels'
@@ -290,6 +290,33 @@ test('the office hears whom the marks wait for, once it could go on', async () =
   expect(await tasksOf(office, params)).toEqual(['await'])
 })
 
+test('a session that was missed does not hide the next one of its experts', async () => {
+  const expert = await home.signIn('EXPERT', '甲镇党委')
+  const [missed, next] = [await plant([expert]), await plant([expert])]
+  await home.inside((ctx) =>
+    ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-100)} where id = ${missed.params.sessionId}`),
+  )
+  expect([await tasksOf(expert, missed.params), await tasksOf(expert, next.params)]).toEqual([['hold'], ['hold']])
+})
+
+test('the office hears of a session that stands still after its day: not ended, too few marks, not settled', async () => {
+  const { params } = await plant([chair, second, third])
+  await takeSessionStep(chair, params, 'BEGIN')
+  expect(await tasksOf(office, params)).toEqual([])
+  await home.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-1500)} where id = ${params.sessionId}`))
+  const said = async () =>
+    (await office.call(listMyTasks)).items.filter(({ key }) => key.includes(params.sessionId)).map(({ title, note }) => title.zh + note.zh)
+  const heard = [await said()]
+  await takeSessionStep(chair, params, 'END')
+  for (const expert of [chair, second]) await giveAllMarks(expert, params, 8000)
+  heard.push(await said())
+  await giveAllMarks(third, params, 8000)
+  heard.push(await said())
+  expect(heard.map(String)).toEqual(
+    [/还没有结束/, /还在等专家3.*递补/, /还在等专家1.*不再等待/].map((words) => expect.stringMatching(words)),
+  )
+})
+
 test('a brother is found after settling: his marks go, and his replacement sees none before giving', async () => {
   const { params, ofOffice } = await plant([chair, second, third])
   await holdSession([chair, second, third], params)
@@ -423,4 +450,16 @@ test('every walled table shows nothing without a scope or to another unit, and t
   for (const scope of [undefined, '', home.node('乙村党支部').path, home.node('乙镇党委').path])
     expect(await tablesShownIn(home, scope), String(scope)).toEqual([])
   expect((await tablesShownIn(home, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
+})
+
+test('a unit that is merged away before its session is on the 今天 of no expert, and its session does not begin', async () => {
+  const expert = await home.signIn('EXPERT', '甲镇党委')
+  const { params, ofUnit, ofOffice } = await plant([expert])
+  const endOn = (day: string | null) =>
+    home.inside((ctx) => ctx.query(sql`update organisations.organisation set dissolved_on = ${day} where id = ${ofUnit.organisationId}`))
+  await endOn(dayOf(new Date()))
+  onTestFinished(async () => void (await endOn(null)))
+  expect(await tasksOf(expert, params)).toEqual([])
+  expect(await refusedStep(expert, params, 'BEGIN')).toBe('WRONG_STATE')
+  expect((await office.call(contract.listProgress, { params: ofOffice })).items).toEqual([])
 })

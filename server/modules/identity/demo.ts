@@ -25,8 +25,10 @@ const tales = `
 
 从全省看到一个支部
 19900000033 | 王海燕 | 省委组织部 · 管理员 | 在大屏上看全省，从州市一路打开到一个支部的一次会议；答复展厅预约。 | ORG_DEPARTMENT committee 530000000000 | screen
-19900000034 | 赵建军 | 省公路局党委 · 管理员 | 不出门看遍十六个州市的公路支部，为年终考核做准备。 | COMMITTEE_ADMIN highways | screen
 19900000032 | 杨志强 | 金平县委组织部 · 管理员 | 办理党组织设立、调整和撤销，看全县组织生活；审资讯，答复展厅预约。 | ORG_DEPARTMENT committee 532530000000
+
+年终考核，不用出门
+19900000034 | 赵建军 | 省公路局党委 · 管理员 | 起草方案，请专家，抽签，排日程，反馈结果。只考核下面这一个单位、三人一组，一个工作日就能走完。 | COMMITTEE_ADMIN highways
 
 居民办事，不用跑
 19900000051 | 李阿香 | 金水河村 · 居民 | 给父亲申请残疾人补贴，没有信号也能填，随时看办到哪一步。
@@ -107,6 +109,20 @@ export const told: readonly Told[] = tales
       return { tale, phone, name, post, story, face, office: office === undefined ? undefined : officeOf(office) }
     })
   })
+
+/**
+ * Who is offered after the highway bureau's administrator: of these offices the secretary, or a member to invite as an expert. They are invented with the
+ * other members, so their names are not written down.
+ */
+export const ofHighways: readonly (Pick<Told, 'story' | 'face'> & { office: string; role: Role })[] = (
+  [
+    ['530600000000', 'BRANCH_SECRETARY', 'mobile', '对方案提意见，用手机连线，逐项看结果；有异议就申诉。'],
+    ['530100000000', 'MEMBER', 'console', '受邀当专家：看记录，连线，独立评分，再合议。'],
+    ['530300000000', 'MEMBER', 'mobile', '受邀当专家：用手机也能连线、评分。'],
+    ['530400000000', 'MEMBER', 'mobile', '受邀当专家：有亲属在被考核单位的，先申报。'],
+    ['530500000000', 'MEMBER', 'mobile', '受邀当专家：三人一组，多出的一位在有人回避时递补。'],
+  ] as const
+).map(([area, role, face, story]) => ({ office: demoId('highways', area), role, face, story }))
 
 /** Members of other places whose own account the stories need; only they get one there. */
 const homeOfTheFloating = demoId('branch', '530602104206', '1')

@@ -6,7 +6,7 @@ import { findPlaces } from '#agencies'
 import { demoId, findNode, listNodes, seatsOf } from '#organisations'
 import type { Role } from '#contract/roles'
 import { type Context, insert, Scope, type Services } from '#platform'
-import { storyTellers, told } from './demo.ts'
+import { ofHighways, storyTellers, told } from './demo.ts'
 
 const borderTown = demoId('committee', '532530102000')
 const since = '2024-01-01'
@@ -15,17 +15,20 @@ const since = '2024-01-01'
 const postId = (first: boolean, ...names: string[]) => `${first ? '0' : 'f'}${demoId('post', ...names).slice(1)}`
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
-  await Promise.all([addMembers(ctx, services), addOfficers(ctx, services), addHighways(ctx, services)])
+  const [assessing] = await Promise.all([addHighways(ctx, services), addMembers(ctx, services), addOfficers(ctx, services)])
   // Residents hold no post and belong to nothing.
   for (const { name, phone, post } of told)
     if (post.endsWith('居民')) await services.identity.openAccount(ctx, { name, phone, subjectId: null })
   await welcomeGuests(ctx, services)
   const borderVillage = await findNode(ctx, demoId('branch', '隔界村'))
   if (borderVillage !== undefined) await askConfirmers(ctx, [borderVillage])
+  const offered = told.flatMap(({ office, ...person }) =>
+    office?.nodeId === demoId('highways') ? [person, ...assessing.map((each) => ({ ...person, ...each }))] : [person],
+  )
   await ctx.query(
     insert(
       'identity.demo_person',
-      told.map(({ office: _office, ...person }, n) => ({ ...person, place: n + 1 })),
+      offered.map((person, n) => ({ ...person, place: n + 1 })),
     ),
   )
 }
@@ -70,8 +73,8 @@ async function addMembers(ctx: Context, { identity, secrets }: Services): Promis
   )
 }
 
-/** Of each prefecture's highway office: the secretary, and three members who can be called as experts. */
-async function addHighways(ctx: Context, { identity, secrets }: Services): Promise<void> {
+/** Of each prefecture's highway office: the secretary, and three members who can be called as experts. @returns those who are offered */
+async function addHighways(ctx: Context, { identity, secrets }: Services) {
   const bureau = await findNode(ctx, demoId('highways'))
   const offices = await listNodes(ctx, bureau?.path ?? '', ['GENERAL_BRANCH'])
   const seats = await seatsOf(
@@ -96,10 +99,16 @@ async function addHighways(ctx: Context, { identity, secrets }: Services): Promi
       })
       const experts = people.filter((person) => person !== secretary).slice(0, 3)
       const leading = secretary === undefined ? [] : [held(secretary, 'BRANCH_SECRETARY'), held(secretary, 'MEMBER')]
-      return [...leading, ...experts.map((person) => held(person, 'MEMBER'))]
+      return [...experts.map((person) => held(person, 'MEMBER')), ...leading]
     }),
   )
   await identity.addPeople(ctx, posts.flat())
+  return ofHighways.map(({ office, role, story, face }) => {
+    const n = offices.findIndex(({ id }) => id === office)
+    const person = posts[n]?.find((each) => each.role === role)
+    if (person === undefined) throw new Error(`the highway office ${office} of the demo has no ${role}`)
+    return { name: person.name, phone: person.phone, post: `${offices[n]?.name} · ${role === 'MEMBER' ? '党员' : '书记'}`, story, face }
+  })
 }
 
 /** People who run a branch of a story belong to it. Those who work at a committee or look after the machine have their membership elsewhere. */

@@ -1,7 +1,7 @@
 /** Telling people of their sessions: once when the schedule is announced, again when theirs has changed, the day before, and on the day. */
 import { cannot, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
 import { clockOf, dayOf, momentOn, type Sentence } from '#rules'
-import type { Assessment } from '../read.ts'
+import { type Assessment, isVoid } from '../read.ts'
 import { clashesOf, mustHavePlan, standingOf, untold } from './plan.ts'
 import { diary, mustBeOpen, of } from './pool.ts'
 import { holdUnits, inTime, listUnits, momentInWords, officeOf, peopleOfUnit, sits, sitting, type Unit, unitsOf } from './units.ts'
@@ -77,7 +77,7 @@ export const remindJob: Job = {
     const from = new Date(momentOn(day, '00:00'))
     const units = await listUnits(
       ctx,
-      sql`state = 'WAITING' and starts_at >= ${from} and starts_at < ${from}::timestamptz + interval '24 hours'`,
+      sql`state = 'WAITING' and not ${isVoid} and starts_at >= ${from} and starts_at < ${from}::timestamptz + interval '24 hours'`,
     )
     for (const [id, own] of Map.groupBy(units, ({ assessmentId }) => assessmentId)) {
       const notices = await noticesOf(ctx, own, own, {

@@ -4,7 +4,7 @@ import type * as contract from '#contract/panels'
 import { holds, type Permission } from '#contract/roles'
 import type { CalendarEntry } from '#papers'
 import { cannot, type Context, DomainError, type Post, sql, tell, update } from '#platform'
-import { type Assessment, assessmentOf, getAssessment } from '../read.ts'
+import { type Assessment, assessmentOf, getAssessment, isVoid } from '../read.ts'
 import { drawsOf, presentDraw } from './draw.ts'
 import { findPlan } from './plan.ts'
 import { poolOf } from './pool.ts'
@@ -31,7 +31,7 @@ export const invitedTo = (ctx: Context, { node }: Post) =>
 export const appointedTo = (ctx: Context, { node }: Post): Promise<Unit[]> =>
   listUnits(
     ctx,
-    sql`unit_id = ${node.id} and starts_at is not null
+    sql`unit_id = ${node.id} and starts_at is not null and not ${isVoid}
       and exists (select from assessments.assessment a where a.county = s.county and a.id = s.assessment_id and a.state <> 'CLOSED')`,
   )
 
@@ -140,7 +140,7 @@ export async function calendarEntries(ctx: Context): Promise<CalendarEntry[]> {
   const revisionOf = ({ version, announcedAt, startsAt }: Unit) => ({ number: version, at: new Date(announcedAt ?? startsAt ?? 0) })
   const asPanel = await inPosts(ctx, 'score:assessment', async (part, post) => {
     const ids = (await invitedTo(part, post)).map(({ id }) => id)
-    const units = await listUnits(part, sql`county = ${post.node.county} and assessment_id = any(${ids}::uuid[])`)
+    const units = await listUnits(part, sql`county = ${post.node.county} and assessment_id = any(${ids}::uuid[]) and not ${isVoid}`)
     return units
       .filter((unit) => sits(unit, ctx.account.id))
       .flatMap((unit) =>

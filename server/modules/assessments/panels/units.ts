@@ -4,7 +4,7 @@ import type { Appointment, Away } from '#contract/panels'
 import { holds, type Permission, roleNames } from '#contract/roles'
 import { type Context, holdersOf, type RawBuilder, sql } from '#platform'
 import { clockOf, dayInWords, dayOf, type Sentence } from '#rules'
-import type { Assessment, Session } from '../read.ts'
+import { type Assessment, isVoid, type Session } from '../read.ts'
 import { of } from './pool.ts'
 
 export interface Unit extends Session {
@@ -24,11 +24,7 @@ export const listUnits = (ctx: Context, where: RawBuilder<unknown>): Promise<Uni
     from assessments.session s where ${where} order by area_code, unit_name`)
 
 /** In the order of areas. A unit that was merged or dissolved before its session needs neither a panel nor a time. */
-export const unitsOf = (ctx: Context, assessment: Assessment) =>
-  listUnits(
-    ctx,
-    sql`${of(assessment)} and not (state = 'WAITING' and exists (select from organisations.organisation o where o.id = s.unit_id and o.dissolved_on is not null))`,
-  )
+export const unitsOf = (ctx: Context, assessment: Assessment) => listUnits(ctx, sql`${of(assessment)} and not ${isVoid}`)
 
 /** The same, and none of them begins meanwhile. */
 export async function holdUnits(ctx: Context, assessment: Assessment): Promise<Unit[]> {

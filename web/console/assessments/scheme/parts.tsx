@@ -27,6 +27,14 @@ export function Units({ work: { units }, draft, isLocked }: { work: Work; draft:
         <Input disabled={isLocked} maxLength={60} value={title} onChange={({ target }) => draft.change({ title: target.value })} />
       </Field>
       <p className="quiet">{t('schemes.units.hint', { count: unitIds.length })}</p>
+      <Checkbox
+        disabled={isLocked}
+        checked={unitIds.length === units.length}
+        indeterminate={unitIds.length > 0 && unitIds.length < units.length}
+        onChange={({ target }) => draft.change({ unitIds: target.checked ? units.map(({ id }) => id) : [] })}
+      >
+        {t('schemes.units.all')}
+      </Checkbox>
       <fieldset aria-label={t('schemes.parts.units')}>
         {units.map(({ id, name }) => (
           <Checkbox
