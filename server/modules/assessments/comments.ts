@@ -170,9 +170,27 @@ async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
   })
 }
 
+/** From the day on which last year's scheme was drafted, until there is one for this year. */
+async function toDraft(ctx: Context, office: Node): Promise<Waiting[]> {
+  const year = Number(dayOf(ctx.now).slice(0, 4))
+  const its = sql`a.county = ${office.county} and a.organisation_id = ${office.id}`
+  const former = await ctx.find(sql`
+    select from assessments.assessment a join assessments.edition e on e.county = a.county and e.assessment_id = a.id and e.number = 1
+    where ${its} and a.year = ${year - 1} and e.at + interval '1 year' <= ${ctx.now}
+      and not exists (select from assessments.assessment a where ${its} and a.year = ${year})`)
+  if (former === undefined) return []
+  const title = { zh: `起草${year}年的考核方案`, en: `Draft the assessment scheme of ${year}` }
+  const note = { zh: '去年这时候已经开始了。可以照上一年的起草。', en: 'By now last year it was under way. That scheme can be taken over.' }
+  const act = { zh: '去起草', en: 'Draft it' }
+  return [
+    { key: `assessments draft ${office.id} ${year}`, kind: 'assessments.draft', title, note, act, href: '/console/scheme', due: null },
+  ]
+}
+
 export async function schemeTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'answer:assessment', true)) return []
-  const all = await Promise.all([ofUnit(ctx, post.node), holds(post.role, 'run:assessment', true) ? ofOffice(ctx, post.node) : []])
+  const parts = holds(post.role, 'run:assessment', true) ? [ofUnit, ofOffice, toDraft] : [ofUnit]
+  const all = await Promise.all(parts.map((part) => part(ctx, post.node)))
   return all.flat().map((task) => ({ ...task, postId: post.id, since: null }))
 }

@@ -325,7 +325,9 @@ describe('the records', () => {
 
   test('of last year show what a new scheme would do beside the old, in the order of areas, when its duties are long put away', async () => {
     await on(`${year + 1}-12-10`)
+    expect(await tasksOf(office)).toContain('去起草')
     params = await draftScheme(office, idOf('县委'), year + 1, 'FORMER')
+    expect(await tasksOf(office)).not.toContain('去起草')
     const { edition, assessment } = await save({ '1.3': { formula: 'min(1, 2 * themeMet / themeOwed)' } })
     expect(assessment.title).toBe(`${year + 1}年度基层党建考核`)
     const { simulation } = await office.call(contract.simulateScheme, { params, body: { edition } })

@@ -116,7 +116,7 @@ export const told: readonly Told[] = tales
  */
 export const ofHighways: readonly (Pick<Told, 'story' | 'face'> & { office: string; role: Role })[] = (
   [
-    ['530600000000', 'BRANCH_SECRETARY', 'mobile', '对方案提意见，用手机连线，逐项看结果；有异议就申诉。'],
+    ['530600000000', 'BRANCH_SECRETARY', 'mobile', '对方案提意见，用手机连线，逐项看结果；有异议就申诉，由省委组织部复核。'],
     ['530100000000', 'MEMBER', 'console', '受邀当专家：看记录，连线，独立评分，再合议。'],
     ['530300000000', 'MEMBER', 'mobile', '受邀当专家：用手机也能连线、评分。'],
     ['530400000000', 'MEMBER', 'mobile', '受邀当专家：有亲属在被考核单位的，先申报。'],

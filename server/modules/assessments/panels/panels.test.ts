@@ -266,7 +266,7 @@ test('everybody is reminded the day before and on the day, and one line speaks o
   }
   expect(await reminded('16:00', addDays(day, -1))).toEqual(['明天有考核', '明天有考核'])
   expect(await reminded('07:00', day)).toEqual(['今天有考核', '今天有考核'])
-  expect(await kindsOf(office)).toEqual(['desk'])
+  expect([await kindsOf(office), await kindsOf(person('东局'))]).toEqual([['desk'], ['today']])
 })
 
 test('the desk shows who is late, and one press rings them and nobody else', async () => {

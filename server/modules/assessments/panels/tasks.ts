@@ -7,7 +7,7 @@ import { appointedTo, cannotCome, invitedTo } from './mine.ts'
 import { clashesOf, placedOf, standingOf, untold } from './plan.ts'
 import { diary } from './pool.ts'
 import { vacanciesOf } from './recusal.ts'
-import { appointmentOf, inTime, isAhead, momentInWords, sits } from './units.ts'
+import { type Appointed, appointmentOf, inTime, isAhead, momentInWords, sits } from './units.ts'
 
 type Said = [what: string, href: string, title: Sentence, note: Sentence, act: Sentence]
 
@@ -76,11 +76,26 @@ const taskOf = (post: Post, id: string, [what, href, title, note, act]: Said): T
   due: null,
 })
 
+const answer = { zh: '答复', en: 'Answer' }
+
+/** A unit is asked whether it can come; on the day its time stands there until the panel begins. */
+function ofUnit(ctx: Context, post: Post, { sessionId, start, talkStart, end }: Appointed, isConfirmed: boolean): Task[] {
+  if (!isConfirmed && Date.parse(start) > ctx.now.getTime()) {
+    const { zh, en } = momentInWords(talkStart)
+    const title = { zh: `${zh} 视频考核，能参加吗？`, en: `Can you be assessed by video on ${en}?` }
+    const note = { zh: '用手机就行，不用准备材料。', en: 'A phone is enough, and nothing is to be prepared.' }
+    return [{ ...taskOf(post, sessionId, ['appointment', diary, title, note, answer]), due: dayOf(new Date(start)), time: clockOf(start) }]
+  }
+  if (dayOf(new Date(start)) !== dayOf(ctx.now) || Date.parse(end) < ctx.now.getTime()) return []
+  const title = { zh: `今天${clockOf(talkStart)}视频考核`, en: `You are assessed by video today at ${clockOf(talkStart)}` }
+  const note = { zh: '专家组开始以后，在这里按一下就进去。', en: 'Once the panel has begun, one tap here lets you in.' }
+  return [taskOf(post, sessionId, ['today', diary, title, note, { zh: '看安排', en: 'See it' }])]
+}
+
 export async function panelTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null) return []
   const tasks: Task[] = []
-  const answer = { zh: '答复', en: 'Answer' }
   if (holds(post.role, 'run:assessment', true))
     for (const assessment of (await listHeld(ctx, post.node)).filter(({ state }) => state === 'PUBLISHED' || state === 'BEGUN'))
       tasks.push(...(await ofOffice(ctx, assessment)).map((said) => taskOf(post, assessment.id, said)))
@@ -94,18 +109,8 @@ export async function panelTasks(ctx: Context): Promise<Task[]> {
       tasks.push({ ...taskOf(post, id, ['invited', diary, asked, note, answer]), since: dayOf(new Date(invitedAt)) })
     }
   if (holds(post.role, 'answer:assessment', true)) {
-    const open = (await appointedTo(ctx, post)).filter((unit) => unit.state === 'WAITING' && !unit.isConfirmed && !cannotCome(unit))
-    for (const { sessionId, start, talkStart } of open.flatMap(appointmentOf)) {
-      if (Date.parse(start) <= ctx.now.getTime()) continue
-      const { zh, en } = momentInWords(talkStart)
-      const title = { zh: `${zh} 视频考核，能参加吗？`, en: `Can you be assessed by video on ${en}?` }
-      const note = { zh: '用手机就行，不用准备材料。', en: 'A phone is enough, and nothing is to be prepared.' }
-      tasks.push({
-        ...taskOf(post, sessionId, ['appointment', diary, title, note, answer]),
-        due: dayOf(new Date(start)),
-        time: clockOf(start),
-      })
-    }
+    for (const unit of (await appointedTo(ctx, post)).filter((each) => each.state === 'WAITING' && !cannotCome(each)))
+      tasks.push(...appointmentOf(unit).flatMap((appointment) => ofUnit(ctx, post, appointment, unit.isConfirmed)))
   }
   return tasks
 }
