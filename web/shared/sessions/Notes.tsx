@@ -1,5 +1,5 @@
 /** An expert's notes, each with the moment at which it was begun: the recording plays from there. */
-import { Suspense, useState } from 'react'
+import { useState } from 'react'
 import type { BodyOf } from '#contract/operation'
 import { putSessionNote } from '#contract/sessions'
 import { timeOf } from '../dates.ts'
@@ -7,7 +7,7 @@ import { newId } from '../device.ts'
 import { useT } from '../i18n.ts'
 import { draftOf, keepDraft } from '../offline/drafts.ts'
 import { useAction } from '../query.ts'
-import { RoomRecord } from '../room/late.ts'
+import { RoomRecord } from '../room/RoomRecord.tsx'
 import { useSession } from '../session.tsx'
 import { useActs } from './kept.ts'
 import { RefusedLater } from './Pad.tsx'
@@ -60,11 +60,7 @@ export function Notes({ params, session, code: current }: { params: At; session:
                   <span className="unseen"> {timeOf(at)}</span>
                 </button>
               )}
-              {playing === id && (
-                <Suspense>
-                  <RoomRecord roomId={params.sessionId} at={at} />
-                </Suspense>
-              )}
+              {playing === id && <RoomRecord roomId={params.sessionId} at={at} />}
             </li>
           ))}
         </ol>

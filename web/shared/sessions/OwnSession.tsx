@@ -5,7 +5,8 @@ import { getOwnSession } from '#contract/sessions'
 import { showMoment } from '../dates.ts'
 import { useLanguage, useSay, useT } from '../i18n.ts'
 import { useOperation } from '../query.ts'
-import { Room, RoomRecord } from '../room/late.ts'
+import { Room } from '../room/late.ts'
+import { RoomRecord } from '../room/RoomRecord.tsx'
 import { Loading } from '../states.tsx'
 import { Drawn } from './Evidence.tsx'
 import { Clock } from './parts.tsx'
@@ -27,6 +28,7 @@ export function OwnSession({ params }: { params: At }) {
     <>
       {isOn && (
         <section className="session session-own" aria-label={t('sessions.own.title')}>
+          <h2 className="unseen">{t('sessions.own.title')}</h2>
           <p className="card" role="status">
             <b>{t(`sessions.own.${said}`, { name: now?.name })}</b>
           </p>
@@ -60,11 +62,7 @@ export function OwnSession({ params }: { params: At }) {
             ))}
           </ul>
           {!isOn && sample !== null && <Drawn sample={sample} />}
-          {state !== 'WAITING' && !isOn && (
-            <Suspense>
-              <RoomRecord roomId={id} />
-            </Suspense>
-          )}
+          {state !== 'WAITING' && !isOn && <RoomRecord roomId={id} />}
         </details>
       )}
     </>
