@@ -25,9 +25,15 @@ export interface Participant {
 /** What a line carries: everything, small pictures, or sound alone. */
 export type Line = 'good' | 'poor' | 'sound'
 
+/** Which page knocks: its `id` stays over a lost line. One that `isBack` by itself takes the seat from no other page of the same person. */
+export interface Knocking {
+  id: string
+  isBack: boolean
+}
+
 export type FromPage =
   /** The first word. The grant is not in the address, which proxies write down. */
-  | { type: 'hello'; grant: string }
+  | { type: 'hello'; grant: string; page?: Knocking | undefined }
   | { type: 'pong' }
   /** Offers what goes up: sound, picture and the same picture small, in this order. Once. */
   | { type: 'offer'; sdp: string }

@@ -5,7 +5,7 @@
 import { randomInt } from 'node:crypto'
 import { Audio, PeerConnection, type Track, Video } from 'node-datachannel'
 import { WebSocket } from 'ws'
-import type { Ending, FromPage, Participant, ToPage } from '#contract/video'
+import type { Ending, FromPage, Knocking, Participant, ToPage } from '#contract/video'
 
 export interface LightClient {
   /** As last told, itself among them. */
@@ -70,7 +70,7 @@ function sender(track: Track, ssrc: number, shape: Shape): () => void {
  * @param url of the house, which listens @param isSilent it sends sound as a browser does while nobody speaks
  * @throws Error when it is not let in
  */
-export async function joinLightly(url: string, grant: string, isSilent = false): Promise<LightClient> {
+export async function joinLightly(url: string, grant: string, isSilent = false, page?: Knocking): Promise<LightClient> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/api/video/${grant.split('.')[0]}`)
   const connections: PeerConnection[] = []
   const tracks: Track[] = []
@@ -149,7 +149,7 @@ export async function joinLightly(url: string, grant: string, isSilent = false):
     if (down.signalingState() === 'have-remote-offer') down.setLocalDescription('answer')
   }
 
-  socket.on('open', () => client.tell({ type: 'hello', grant }))
+  socket.on('open', () => client.tell({ type: 'hello', grant, page }))
   socket.on('message', (data: Buffer) => hear(JSON.parse(data.toString()) as ToPage))
   socket.on('error', entered.reject)
   socket.on('close', () => {

@@ -1,13 +1,17 @@
 /** The WebSocket of one page: what it may say, how often, and when it counts as gone. */
 import type { WebSocket } from 'ws'
 import { z } from 'zod'
-import type { FromPage, ToPage } from '#contract/video'
+import type { FromPage, Knocking, ToPage } from '#contract/video'
 import type { Page, Room, Seat } from './room.ts'
 
 const within = (characters: number) => (value: unknown) => (JSON.stringify(value) ?? '').length <= characters
 
 const Message: z.ZodType<FromPage> = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('hello'), grant: z.string().max(3000) }),
+  z.object({
+    type: z.literal('hello'),
+    grant: z.string().max(3000),
+    page: z.object({ id: z.string().max(64), isBack: z.boolean() }).optional(),
+  }),
   z.object({ type: z.literal('pong') }),
   z.object({ type: z.literal('offer'), sdp: z.string() }),
   z.object({ type: z.literal('answer'), sdp: z.string() }),
@@ -48,6 +52,7 @@ function read(data: Buffer): FromPage | undefined {
 export function serveLine(socket: WebSocket, parts: LineParts): void {
   const page = {
     isOpen: true,
+    knocking: undefined as Knocking | undefined,
     tell: (message: ToPage) => (socket.bufferedAmount > mostUnsentBytes ? socket.terminate() : socket.send(JSON.stringify(message))),
     hangUp() {
       page.isOpen = false
@@ -74,8 +79,9 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
     else page.tell({ type: 'ping' })
   }, 1000)
 
-  async function hello(grant: string): Promise<void> {
+  async function hello(grant: string, knocking: Knocking | undefined): Promise<void> {
     hasSaidHello = true
+    page.knocking = knocking
     admitted = await parts.admit(grant, page)
     silent = 0
     if (admitted === undefined) page.hangUp()
@@ -91,7 +97,7 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
   socket.on('message', (data: Buffer) => {
     if (floods() || !page.isOpen) return
     const message = read(data)
-    if (admitted === undefined) return message?.type === 'hello' && !hasSaidHello ? void hello(message.grant) : lose()
+    if (admitted === undefined) return message?.type === 'hello' && !hasSaidHello ? void hello(message.grant, message.page) : lose()
     silent = 0
     heardAt = Date.now()
     if (message !== undefined && (message.type !== 'say' || ++said.words <= most.words)) admitted.room.hear(admitted.seat, message)

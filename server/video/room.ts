@@ -1,7 +1,7 @@
 /** A room while somebody is in it: who is there, who receives what, who is recorded. The same for every engine. */
 import { randomUUID } from 'node:crypto'
 import type { Logger } from 'pino'
-import type { Ending, FromPage, Line, Participant, ToPage } from '#contract/video'
+import type { Ending, FromPage, Knocking, Line, Participant, ToPage } from '#contract/video'
 import { type Granted, type Relay, relaysFor } from './grants.ts'
 import type { Report, Wanted } from './media/orders.ts'
 import type { MediaProcess } from './mediaProcess.ts'
@@ -17,6 +17,7 @@ const gatherMilliseconds = 30
 /** The WebSocket of a page. */
 export interface Page {
   readonly isOpen: boolean
+  readonly knocking: Knocking | undefined
   tell(message: ToPage): void
   hangUp(): void
 }
@@ -80,6 +81,7 @@ export class Room {
     const publishing = others.filter((seat) => seat.granted.mayPublish).length
     if (others.length >= most.present || (mayPublish && publishing >= most.publishing)) return 'full'
     const before = this.#seats.get(person)
+    if (before !== undefined && page.knocking?.isBack === true && page.knocking.id !== before.page.knocking?.id) return 'elsewhere'
     if (before !== undefined) this.leave(before, 'elsewhere')
     const seat: Seat = {
       stay: { ...this.#note('stay', person), basis: granted.basis },

@@ -126,6 +126,18 @@ test('the media process calls no address that a page names, and multiplies no fl
   expect(passed).toBe(1)
 })
 
+test('a laptop that wakes up does not take the seat from the phone with which one went on; a page takes over its own lost line', async () => {
+  const { grant } = await openRoom()
+  const knock = (id: string, isBack: boolean) => joinLightly(url, grant('a', watching), false, { id, isBack })
+  const laptop = await knock('laptop', false)
+  const phone = await knock('phone', false)
+  expect(await laptop.ended).toBe('elsewhere')
+  await expect(knock('laptop', true)).rejects.toThrow('elsewhere')
+  const again = await knock('phone', true)
+  await Promise.all([phone.ended, again.leave()])
+  await (await knock('laptop', true)).leave()
+})
+
 test('another process of the house records, speaks, throws out and closes', async () => {
   const { room, enter, grant, told } = await openRoom()
   const beside = await t.openBeside(t.dataDir)

@@ -12,6 +12,7 @@ type Kept =
   | 'elder'
   | 'study.text'
   | 'reports'
+  | 'room'
   | 'neighbourhood'
   | 'neighbourhood.seen'
 

@@ -1,5 +1,5 @@
 /** 述职评议: its plan, the secretaries with the report of one beside them, and the one button that takes it on. */
-import { Button, InputNumber } from 'antd'
+import { Button } from 'antd'
 import { type ReactNode, useState } from 'react'
 import type { z } from 'zod'
 import {
@@ -21,6 +21,7 @@ import { Choice } from '../field/Choice.tsx'
 import { DayField } from '../field/DayField.tsx'
 import { Field, Refusal } from '../field/Field.tsx'
 import { LongText } from '../field/LongText.tsx'
+import { NumberField } from '../field/NumberField.tsx'
 import { type Person, PersonField } from '../field/PersonField.tsx'
 import { useAddress } from '../frame/address.ts'
 import { Answer } from '../frame/Answer.tsx'
@@ -113,7 +114,7 @@ function Running({ params, held }: Props) {
   )
   const tally = (band: Band, { memberId, name, votes }: Report) =>
     state === 'DURING' ? (
-      <InputNumber
+      <NumberField
         aria-label={`${name} ${t(bands.words[band])}`}
         min={0}
         precision={0}

@@ -1,5 +1,5 @@
 /** One unit's result for the office: what it would be told or was told, with findings, appeals and what it puts right. */
-import { Button, Checkbox, InputNumber } from 'antd'
+import { Button, Checkbox } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
 import type { Indicator } from '#contract/assessments'
@@ -16,6 +16,7 @@ import { useFile } from '../../shared/takeAway.ts'
 import { useDraft } from '../field/draft.ts'
 import { Refusal } from '../field/Field.tsx'
 import { Form } from '../field/Form.tsx'
+import { NumberField } from '../field/NumberField.tsx'
 import { Answer } from '../frame/Answer.tsx'
 import type { Chosen } from './Chosen.tsx'
 
@@ -80,7 +81,7 @@ function Finding({ params, indicator, result }: { params: Params; indicator: Dec
       </div>
     )
   const change = (value: number | null) => draft.change({ value: Math.round((value ?? 0) * 100) })
-  const field = <InputNumber min={0} max={weight / 100} step={0.5} value={draft.value.value / 100} onChange={change} />
+  const field = <NumberField min={0} max={weight / 100} step={0.5} value={draft.value.value / 100} onChange={change} />
   const leave = () => setFindingId(undefined)
   return (
     <div className="inset">

@@ -1,10 +1,11 @@
-import { Button, InputNumber } from 'antd'
+import { Button } from 'antd'
 import type { z } from 'zod'
 import { type Seat, seatRoles, seatSources } from '#contract/organisations'
 import { useT } from '../../shared/i18n.ts'
 import { Choice } from '../field/Choice.tsx'
 import { DayField } from '../field/DayField.tsx'
 import { Field } from '../field/Field.tsx'
+import { NumberField } from '../field/NumberField.tsx'
 import { PersonField } from '../field/PersonField.tsx'
 import type { KindFieldsProps } from './document.ts'
 
@@ -20,7 +21,7 @@ export function TermFields({ organisation, typed: { term, effectiveOn }, change,
     <fieldset>
       <legend>{t('console.term.title')}</legend>
       <Field label={t('console.term.seq')} wrong={wrong('change.term.seq')}>
-        <InputNumber min={1} max={999} value={term.seq} onChange={(seq) => set({ seq: seq ?? 1 })} />
+        <NumberField min={1} max={999} value={term.seq} onChange={(seq) => set({ seq: seq ?? 1 })} />
       </Field>
       <Field label={t('console.term.startOn')} wrong={wrong('change.term.startOn')}>
         <DayField value={term.startOn} onDay={(day) => day !== null && set({ startOn: day })} />

@@ -2,7 +2,7 @@
  * One form: what it asks is data, as in procedures. What is typed is kept until it is done, a refusal stands at its field, and Ctrl-S, Ctrl-Enter and the
  * button send alike.
  */
-import { Button, Checkbox, Input, InputNumber } from 'antd'
+import { Button, Checkbox, Input } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { same } from '#contract/merge'
 import type { Problem } from '../../shared/client.ts'
@@ -17,6 +17,7 @@ import type { Draft } from './draft.ts'
 import { Field, Refusal } from './Field.tsx'
 import { useSaveKey } from './first.ts'
 import { LongText } from './LongText.tsx'
+import { NumberField } from './NumberField.tsx'
 import { TimeField } from './TimeField.tsx'
 
 type Below<Value> = { readonly [Name in keyof Value]?: string }
@@ -287,7 +288,7 @@ function Control({ question, value: answer, onAnswer, ...rest }: ControlProps) {
   switch (question.type) {
     case 'count':
       return (
-        <InputNumber {...rest} min={0} max={question.most} precision={0} value={Number(value)} onChange={(count) => onAnswer(count ?? 0)} />
+        <NumberField {...rest} min={0} max={question.most} precision={0} value={Number(value)} onChange={(count) => onAnswer(count ?? 0)} />
       )
     case 'time':
       return <TimeField {...rest} value={value} onTime={onAnswer} />

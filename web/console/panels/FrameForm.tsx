@@ -1,5 +1,5 @@
 /** What a schedule is solved from; when it cannot be, what stands in the way, and each thing that helps as a button. */
-import { Button, Input, InputNumber } from 'antd'
+import { Button, Input } from 'antd'
 import { useState } from 'react'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { putSchedule } from '#contract/panels'
@@ -11,6 +11,7 @@ import { useAction } from '../../shared/query.ts'
 import { DayField } from '../field/DayField.tsx'
 import { Field, Refusal } from '../field/Field.tsx'
 import { Asked } from '../field/Form.tsx'
+import { NumberField } from '../field/NumberField.tsx'
 import { TimeField } from '../field/TimeField.tsx'
 import { useToday } from '../field/today.ts'
 import type { Props } from './held.tsx'
@@ -114,10 +115,10 @@ export function FrameForm({ params, held, onDone }: Props & { onDone: () => void
             <Input value={each.how} maxLength={30} onChange={({ target }) => changeFormer(n, { how: target.value })} />
           </Field>
           <Field label={t('panels.frame.days')}>
-            <InputNumber min={1} max={90} precision={0} value={each.days} onChange={(value) => changeFormer(n, { days: value ?? 1 })} />
+            <NumberField min={1} max={90} precision={0} value={each.days} onChange={(value) => changeFormer(n, { days: value ?? 1 })} />
           </Field>
           <Field label={t('panels.frame.experts')}>
-            <InputNumber
+            <NumberField
               min={1}
               max={500}
               precision={0}

@@ -1,5 +1,5 @@
 /** 派单规则: who is given what, for how long, and what is not sent down. A change is tried on past reports, and only then published. */
-import { Button, Checkbox, Input, InputNumber } from 'antd'
+import { Button, Checkbox, Input } from 'antd'
 import { useState } from 'react'
 import { getBook, putBook } from '#contract/dispatch'
 import type { ReturnsOf } from '#contract/operation'
@@ -23,6 +23,7 @@ import { nameOf } from '../../shared/reports/marks.ts'
 import { Choice } from '../field/Choice.tsx'
 import { useDraft } from '../field/draft.ts'
 import { Refusal } from '../field/Field.tsx'
+import { NumberField } from '../field/NumberField.tsx'
 import { AreaField } from '../floating/AreaField.tsx'
 import { Answer } from '../frame/Answer.tsx'
 import { type Column, Rows } from '../list/Rows.tsx'
@@ -210,7 +211,7 @@ function useTermColumns({ book, change }: PartProps): Column<Term>[] {
       key: 'time',
       title: t('reports.due'),
       cell: (term) => (
-        <InputNumber
+        <NumberField
           {...label(term, 'reports.due')}
           controls={false}
           min={1}

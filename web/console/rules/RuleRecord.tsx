@@ -1,4 +1,4 @@
-import { Button, InputNumber } from 'antd'
+import { Button } from 'antd'
 import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type listRules, putProvision } from '#contract/provisions'
@@ -11,6 +11,7 @@ import { Field } from '../field/Field.tsx'
 import { useMay } from '../frame/may.ts'
 import { Facts } from '../list/Facts.tsx'
 import { Form } from '../field/Form.tsx'
+import { NumberField } from '../field/NumberField.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 
 export type RuleHere = ReturnsOf<typeof listRules>['items'][number]
@@ -130,7 +131,7 @@ interface ValueProps {
 function Value({ parameter: { value, choices }, onChange, ...rest }: ValueProps) {
   const say = useSay()
   return choices === undefined ? (
-    <InputNumber {...rest} min={0} max={100_000} value={Number(value)} onChange={(next) => next !== null && onChange(next)} />
+    <NumberField {...rest} min={0} max={100_000} value={Number(value)} onChange={(next) => next !== null && onChange(next)} />
   ) : (
     <Choice
       {...rest}

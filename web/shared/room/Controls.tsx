@@ -89,7 +89,7 @@ export function Controls({ here, devices, children }: { here: Here; devices: Dev
           sign="screen"
           on={shows === 'screen'}
           words={t(shows === 'screen' ? 'rooms.screenOff' : 'rooms.screen')}
-          onPress={() => (shows === 'screen' ? devices.setCamera(true) : devices.share())}
+          onPress={() => (shows === 'screen' ? devices.stopSharing() : devices.share())}
         />
       )}
       {me.part === 'HOST' && (

@@ -93,7 +93,7 @@ function Ending({ here: { act } }: { here: Here }) {
     <button
       type="button"
       className={isAsked ? 'button' : 'button outline'}
-      onClick={() => (isAsked ? void act(endRoom) : setAsked(true))}
+      onClick={({ detail }) => (isAsked && detail < 2 ? void act(endRoom) : setAsked(true))}
       onBlur={() => setAsked(false)}
     >
       {t(isAsked ? 'rooms.endSure' : 'rooms.end')}

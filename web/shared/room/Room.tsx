@@ -94,7 +94,7 @@ function Small({ here }: { here: Here }) {
 const few = 4
 
 function TakingPart({ here, problem }: { here: Here; problem: Problem | undefined }) {
-  const devices = useDevices(here.connection, here.room.people.filter((person) => person.here).length > few)
+  const devices = useDevices(here.connection, here.seat.seatId, here.room.people.filter((person) => person.here).length > few)
   return <Inside here={here} problem={problem} devices={devices} />
 }
 

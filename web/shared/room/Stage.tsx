@@ -155,9 +155,15 @@ export function Sounds({ people }: { people: readonly Person[] }) {
 function Sound({ sound, setHeld }: { sound: MediaStream; setHeld: (isHeld: boolean) => void }) {
   const audio = useRef<HTMLAudioElement>(null)
   useEffect(() => {
-    if (audio.current === null) return
-    audio.current.srcObject = sound
-    audio.current.play().catch(({ name }: Error) => name === 'NotAllowedError' && setHeld(true))
+    const element = audio.current
+    if (element === null) return undefined
+    const play = () => element.play().catch(({ name }: Error) => name === 'NotAllowedError' && setHeld(true))
+    // A telephone call or the button of a headset stops it, and nothing else would start it again.
+    const goOn = () => void (element.ended || play())
+    element.srcObject = sound
+    void play()
+    element.addEventListener('pause', goOn)
+    return () => element.removeEventListener('pause', goOn)
   }, [sound, setHeld])
   // oxlint-disable-next-line jsx-a11y/media-has-caption -- people speaking now: there are no captions, the chat stands beside it
   return <audio ref={audio} autoPlay />

@@ -1,5 +1,6 @@
-/** One's own microphone and camera: on at first, and a plain word when the device will not give them. */
+/** One's own microphone and camera: on at first, afterwards as one left them, and a plain word when the device will not give them. */
 import { useCallback, useEffect, useRef, useState } from 'react'
+import { keep, kept } from '../device.ts'
 import type { Connection, Source } from '../video/connection.ts'
 import { camera, sharedScreen } from '../video/sources.ts'
 
@@ -23,11 +24,24 @@ async function nextCamera(now: Which): Promise<Which> {
   return next === undefined ? now : { deviceId: next.deviceId }
 }
 
+interface Chosen {
+  seatId: string
+  isMuted: boolean
+  hasCamera: boolean
+}
+
+/** What was last chosen on this device, if at this seat: a reload, a second window or a new host switches nothing on. */
+function chosenAt(seatId: string, isQuiet: boolean): Chosen {
+  const last = JSON.parse(kept('room') ?? 'null') as Chosen | null
+  return last?.seatId === seatId ? last : { seatId, isMuted: isQuiet, hasCamera: true }
+}
+
 /** @param isQuiet many are there already: whoever comes in is muted */
-export function useDevices(connection: Connection, isQuiet: boolean) {
+export function useDevices(connection: Connection, seatId: string, isQuiet: boolean) {
   const [trouble, setTrouble] = useState<Partial<Record<Device, Trouble | undefined>>>({})
   const [which, setWhich] = useState<Which>('user')
-  const quiet = useRef(isQuiet)
+  const chosen = useRef(chosenAt(seatId, isQuiet))
+  const choose = useCallback((change: Partial<Chosen>) => keep('room', JSON.stringify(Object.assign(chosen.current, change))), [])
   const tried = useCallback(
     (device: Device, work: Promise<void>) =>
       work.then(
@@ -38,22 +52,34 @@ export function useDevices(connection: Connection, isQuiet: boolean) {
   )
   const show = (source: Source | null) => void tried('camera', connection.setPicture(source))
   useEffect(() => {
-    void tried('microphone', connection.setMuted(quiet.current)).then(() =>
-      connection.view().state === 'ended' ? undefined : tried('camera', connection.setPicture(camera())),
+    choose({})
+    void tried('microphone', connection.setMuted(chosen.current.isMuted)).then(() =>
+      connection.view().state === 'ended' || !chosen.current.hasCamera ? undefined : tried('camera', connection.setPicture(camera())),
     )
-  }, [connection, tried])
+  }, [connection, tried, choose])
   return {
     trouble,
     isMirrored: which === 'user',
-    setMuted: (isMuted: boolean) => void tried('microphone', connection.setMuted(isMuted)),
-    setCamera: (on: boolean) => show(on ? camera(which) : null),
+    setMuted(isMuted: boolean) {
+      choose({ isMuted })
+      void tried('microphone', connection.setMuted(isMuted))
+    },
+    setCamera(hasCamera: boolean) {
+      choose({ hasCamera })
+      show(hasCamera ? camera(which) : null)
+    },
     async turn() {
       const next = await nextCamera(which)
       setWhich(next)
-      show(camera(next))
+      if (chosen.current.hasCamera) show(camera(next))
     },
     // Whoever closes the browser's question has changed their mind: there is nothing to say.
     share: () => void connection.setPicture(sharedScreen()).catch(() => {}),
+    /** The screen goes first, also where no camera can be opened in its place. */
+    stopSharing() {
+      show(null)
+      if (chosen.current.hasCamera) show(camera(which))
+    },
   }
 }
 

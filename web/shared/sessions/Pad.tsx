@@ -105,7 +105,13 @@ export function Pad({ params, session, code: current, refetch }: Props) {
       <p className={isAsking ? 'wait' : 'quiet'} role="status">
         {t(isAsking ? 'sessions.pad.sure' : 'sessions.pad.blind')}
       </p>
-      <button type="submit" className={isAsking || session.state === 'SCORING' ? 'button' : 'button outline'} disabled={busy}>
+      <button
+        type="submit"
+        className={isAsking || session.state === 'SCORING' ? 'button' : 'button outline'}
+        disabled={busy}
+        // The second half of a double click is no answer to the question.
+        onClick={(event) => event.detail > 1 && event.preventDefault()}
+      >
         {t(isAsking ? 'sessions.pad.giveSure' : 'sessions.pad.give')}
       </button>
     </form>

@@ -62,11 +62,7 @@ function Inside({ params, session, refetch, children }: Props & { session: Seate
   const same = { params, session, code }
   const video = (
     <Suspense fallback={<Loading />}>
-      {isOn ? (
-        <Room key={session.steps.filter(({ kind }) => kind === 'LEAD').length} roomId={id} />
-      ) : (
-        state !== 'WAITING' && <RoomRecord roomId={id} />
-      )}
+      {isOn ? <Room key={String(session.leads)} roomId={id} /> : state !== 'WAITING' && <RoomRecord roomId={id} />}
     </Suspense>
   )
   const evidence = (

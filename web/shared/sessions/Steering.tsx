@@ -16,8 +16,15 @@ export function Steering({ params, session }: { params: At; session: Seated }) {
   const [isEnding, setEnding] = useState(false)
   const { state, leads } = session
   const take = (kind: Kind) => () => void run({ params: { ...params, stepId: newId() }, body: { kind } }).catch(() => {})
+  // The second half of a double click would press whatever has come to stand there.
   const button = (words: string, onClick: () => void, isFirst = false) => (
-    <button key={words} type="button" className={isFirst ? 'button' : 'button outline'} disabled={busy} onClick={onClick}>
+    <button
+      key={words}
+      type="button"
+      className={isFirst ? 'button' : 'button outline'}
+      disabled={busy}
+      onClick={({ detail }) => detail < 2 && onClick()}
+    >
       {t(words)}
     </button>
   )

@@ -1,5 +1,5 @@
 /** One attempt to be in a room: a WebSocket, a connection up and one down. Whatever fails, all three are given up, and join.ts makes another. */
-import type { Ending, FromPage, Line, Participant, ToPage } from '#contract/video'
+import type { Ending, FromPage, Knocking, Line, Participant, ToPage } from '#contract/video'
 import type { Own } from './own.ts'
 
 /** Bits a second at most. The browser sends less when the line carries less, and gives the sound its share first. */
@@ -36,10 +36,10 @@ export class Call {
   #came = { sound: 0, lost: 0, pieces: 0, frames: 0 }
   #hasEnded = false
 
-  constructor(grant: string, parts: CallParts) {
+  constructor(grant: string, page: Knocking, parts: CallParts) {
     this.#parts = parts
     this.#socket = new WebSocket(`${location.origin.replace('http', 'ws')}/api/video/${grant.split('.')[0]}`)
-    this.#socket.addEventListener('open', () => this.#socket.send(JSON.stringify({ type: 'hello', grant })))
+    this.#socket.addEventListener('open', () => this.#socket.send(JSON.stringify({ type: 'hello', grant, page })))
     this.#socket.addEventListener('message', ({ data }) => this.#hear(JSON.parse(data as string) as ToPage))
     this.#socket.addEventListener('close', () => this.#end(undefined))
   }

@@ -1,5 +1,6 @@
 /** Being in a room: one call after the other, until it ends for a reason. */
 import type { FromPage, Participant, Signs } from '#contract/video'
+import { newId } from '../device.ts'
 import { Call } from './call.ts'
 import type { Connection, JoinOptions, Person, View } from './connection.ts'
 import { Gauge, worseOf } from './gauge.ts'
@@ -13,6 +14,7 @@ const leastUp = { good: 150_000, poor: 90_000 }
 
 /** Comes into a room and stays there. */
 export function joinRoom(options: JoinOptions): Connection {
+  const id = newId()
   const listeners = new Set<() => void>()
   const [up, down] = [new Gauge(), new Gauge()]
   const own = new Own(() => {
@@ -38,13 +40,17 @@ export function joinRoom(options: JoinOptions): Connection {
       if (ending !== undefined) return
       if (grant === null) return end('refused')
       told = new Map()
-      call = new Call(grant, {
-        own,
-        lineUp: () => up.line,
-        changed,
-        onMessage: (data, from) => options.onMessage?.(data, from),
-        ended: (why) => (why === undefined ? again() : end(why)),
-      })
+      call = new Call(
+        grant,
+        { id, isBack: known.me !== undefined },
+        {
+          own,
+          lineUp: () => up.line,
+          changed,
+          onMessage: (data, from) => options.onMessage?.(data, from),
+          ended: (why) => (why === undefined ? again() : end(why)),
+        },
+      )
     } catch {
       again()
     }

@@ -8,12 +8,18 @@ function pictureOf(stream: MediaStream, hint: 'motion' | 'detail'): MediaStreamT
   return track
 }
 
-/** @param which the front or the back of a phone, or the `deviceId` of one camera among several */
+/** @param which the front or the back of a phone, or the `deviceId` of one camera among several; once that is unplugged, any */
 export const camera = (which: 'user' | 'environment' | { deviceId: string } = 'user'): Source => ({
   shows: 'camera',
   async open() {
+    const ask = (chosen: MediaTrackConstraints) =>
+      navigator.mediaDevices.getUserMedia({ video: { ...chosen, width: 640, height: 360, frameRate: 15 } })
     const chosen = typeof which === 'string' ? { facingMode: which } : { deviceId: { exact: which.deviceId } }
-    return pictureOf(await navigator.mediaDevices.getUserMedia({ video: { ...chosen, width: 640, height: 360, frameRate: 15 } }), 'motion')
+    const stream = await ask(chosen).catch((error: Error) => {
+      if (['OverconstrainedError', 'NotFoundError'].includes(error.name)) return ask({})
+      throw error
+    })
+    return pictureOf(stream, 'motion')
   },
 })
 

@@ -1,4 +1,4 @@
-import { InputNumber } from 'antd'
+import { NumberField } from '../../field/NumberField.tsx'
 
 interface Props {
   /** 87.5 is 8750. */
@@ -11,7 +11,7 @@ interface Props {
 /** A weight or a mark, from 0 to 100 with two decimals. */
 export function Hundredths({ value, onChange, ...rest }: Props) {
   return (
-    <InputNumber
+    <NumberField
       {...rest}
       className="hundredths"
       controls={false}
