@@ -229,7 +229,7 @@ export const getAssessmentArchive = operation({
   path: `${assessing.path}/archive`,
   summary: { zh: '已结束的考核的全部档案，一个带签名的压缩包', en: 'Everything of a closed assessment as one signed zip' },
   returns: z.unknown(),
-  fails: ['WRONG_STATE', 'BUSY'],
+  fails: ['WRONG_STATE', 'SAME_PERSON', 'BUSY'],
 })
 
 export const getOwnResult = operation({

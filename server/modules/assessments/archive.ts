@@ -5,6 +5,7 @@ import { ZipFile } from 'yazl'
 import { bands } from '#contract/assessments'
 import { fileName, workbook } from '#papers'
 import { cannot, type Context, outsideTransactions, type Services, sql } from '#platform'
+import { refuseOwnUnit } from './findings.ts'
 import { letterName, writeLetter } from './letter.ts'
 import type { Sitting } from './life.ts'
 import { drawsOf, presentDraw } from './panels/draw.ts'
@@ -20,6 +21,8 @@ const ofAssessment: Readonly<Record<string, [table: string, order: string]>> = {
   '2_抽签/回避': ['conflict', 'x.declared_at, x.account_id, x.unit_id'],
   '2_抽签/抽签和种子': ['draw', 'x.turn'],
   '3_日程/排定的条件': ['plan', 'x.assessment_id'],
+  '8_述职评议/安排': ['appraisal', 'x.assessment_id'],
+  '8_述职评议/书记': ['secretary', 'x.area_code, x.unit_name'],
 }
 const ofSessions: typeof ofAssessment = {
   '1_方案/意见和答复': ['comment', 'x.at, x.id'],
@@ -111,7 +114,11 @@ export async function readArchive(ctx: Context, services: Services, assessment: 
     throw cannot('WRONG_STATE', '考核结束以后才能打包。', 'The archive is made once the assessment is closed.')
   const files = await rowsOf(ctx, assessment)
   const units: Unit[] = []
-  for (const session of await sessionsOf(ctx, assessment)) units.push({ session, assessment, versions: await versionsOf(ctx, session) })
+  for (const session of await sessionsOf(ctx, assessment)) {
+    // It names who gave which mark.
+    await refuseOwnUnit(ctx, session)
+    units.push({ session, assessment, versions: await versionsOf(ctx, session) })
+  }
   const [schedule, draws] = await Promise.all([standingOf(ctx, assessment), drawsOf(ctx, assessment)])
   ctx.audit({ operation: 'assessments.getArchive', county: assessment.county, subjectId: assessment.id, rows: units.length })
   const title = `${assessment.organisationName}${assessment.title}档案`

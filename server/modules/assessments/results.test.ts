@@ -371,6 +371,8 @@ describe('closing', () => {
 
   test('ends the posts of experts, and nothing changes any more', async () => {
     files = await closeAndArchive(teller, office)
+    // It names who gave which mark.
+    expect(await fellow.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'SAME_PERSON' })
     await teller.call(contract.closeAssessment, { params: office, body: {} })
     expect(await home.inside((ctx) => holdersOf(ctx, office.organisationId, ['EXPERT']))).toEqual([])
     await expect(makeFinding(finder, atOffice('first'), '4', 100, '补一个')).rejects.toThrow('已经结束')

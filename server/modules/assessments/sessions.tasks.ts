@@ -42,7 +42,8 @@ async function ofExpert(ctx: Context, seated: Seated & { gave: boolean }): Promi
         ? say('考核会已经开始。', 'The session has begun.')
         : say('议程、记录和评分表都在里面。', 'Agenda, records and your pad are inside.'),
       act: say('进入考核会', 'Enter'),
-      ...untilStart(session),
+      // Once it has begun nobody is late by its start.
+      ...untilStart(session, isLive(session) ? (session.minutes ?? 0) : 0),
     }
   if (!gave)
     return {

@@ -102,6 +102,7 @@ export async function closeYear(stage: Stage, office: Person, params: Of, headOf
   const [download] = await Promise.all([desk.waitForEvent('download'), desk.getByRole('button', { name: /下载全部档案/ }).click()])
   await inBothThemes(desk, 'results-closed')
   const zip = await readFile(await download.path())
+  expect(JSON.parse(String(readZip(zip).get('8_述职评议/书记.json')))).toHaveLength(items.length)
   expect(faultsOfArchive(readZip(zip), stage.house.services.secrets.signers)).toEqual([])
   const all = await stage.inside((ctx) => recount(ctx, params.assessmentId))
   expect(all.length).toBeGreaterThanOrEqual(items.length)

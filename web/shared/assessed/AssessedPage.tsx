@@ -89,11 +89,12 @@ export function AssessedPage({ organisationId, sessionId, onChoose, renderCase }
         </p>
       </header>
       {assessment.sessionState !== 'SETTLED' && <OwnSession params={assessed.params} />}
-      <OwnComments {...assessed} />
+      {assessment.sessionState === 'WAITING' && <OwnComments {...assessed} />}
       <OwnResult {...assessed} renderCase={renderCase}>
         <Standing {...assessed} />
       </OwnResult>
       {assessment.sessionState === 'SETTLED' && <OwnSession params={assessed.params} />}
+      {assessment.sessionState !== 'WAITING' && <OwnComments {...assessed} />}
     </div>
   )
 }
