@@ -133,8 +133,8 @@ test('the video is for the panel, the unit and the office while the session last
   expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 404, 404, 404, 404])
   const fellow = await ofUnitAtOffice()
   const seat = await fellow.call(enterRoom, entering)
-  const ending = { params: { seatId: seat.seatId }, secret: seat.key }
-  expect(await fellow.refusal(endRoom, ending), 'of the office, and of the unit').toMatchObject({ code: 'NOT_HOST' })
+  const ofFellow = { params: { seatId: seat.seatId }, secret: seat.key }
+  expect(await fellow.refusal(endRoom, ofFellow), 'of the office, and of the unit').toMatchObject({ code: 'NOT_HOST' })
   const { seatId, key } = await third.call(enterRoom, entering)
   await office.call(putConflict, {
     params: { ...ofOffice, accountId: third.accountId, unitId: ofUnit.organisationId },

@@ -24,7 +24,7 @@ export class Gauge {
   /** A second has passed. */
   note(isBad: boolean): void {
     this.#sinceStep += 1
-    if (this.#sinceStep > calmSeconds.longest) this.#wait = calmSeconds.first
+    if (this.#isTrying && this.#sinceStep > calmSeconds.longest) this.#wait = calmSeconds.first
     if (this.#sinceStep <= settlingSeconds) return
     this.#bad = isBad ? this.#bad + 1 : Math.max(0, this.#bad - 0.5)
     // With sound alone there is nothing more to give up, and nothing to learn but by trying.
