@@ -144,6 +144,8 @@ export class Phone {
   async #hear(lost = false): Promise<void> {
     let losing = lost
     await this.#context.route('**/api/**', async (route) => {
+      // The line on which calls ring never ends, and tells no time.
+      if (route.request().resourceType() === 'eventsource') return route.continue()
       try {
         const answer = await route.fetch()
         if (losing && route.request().url().includes('/api/me/acts/')) {
