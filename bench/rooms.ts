@@ -86,6 +86,9 @@ async function measureLoad(bare: Bare): Promise<void> {
     await carry(bare, 'a room of 4, 60 watching', { rooms: 1, people: 4, watching: 60 }),
     await carry(bare, '6 rooms of 5', { rooms: 6, people: 5 }),
     await carry(bare, '16 rooms of 5', { rooms: 16, people: 5 }),
+    await carry(bare, '24 rooms of 5', { rooms: 24, people: 5 }),
+    await carry(bare, '3 rooms of 30, 3 speaking in each', { rooms: 3, people: 30, speaking: 3 }),
+    await carry(bare, 'a room of 4, 150 watching', { rooms: 1, people: 4, watching: 150 }),
   ]
   const head = ['who', 'pairs', 'packets a second', 'cores', 'a packet', 'streams a core', 'delay p50, p99', 'memory', 'load average']
   console.log(`\n${table(head, rows)}`)

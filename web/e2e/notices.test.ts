@@ -23,7 +23,7 @@ const ofRound = '/console/round'
 const isRadar = (address: string) => /^\/console\/o\/.*\/transfers$/.test(address)
 
 /** Pages of the office that assesses. */
-const isAssessing = (address: string) => /^\/console\/\w+\?assessment=/.test(address)
+const isAssessing = (address: string) => /^\/console\/(scheme$|\w+\?assessment=)/.test(address)
 
 let faces: Faces
 beforeAll(async () => {

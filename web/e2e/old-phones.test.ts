@@ -63,6 +63,8 @@ describe('in the Chromium of today', () => {
     const errors = errorsOf(page)
     // An address that is not this machine's: browsers give such a page no keys, no service worker and no random ids.
     await page.context().route('http://village.test/**', async (route) => {
+      // The line on which calls ring never ends, so it cannot be handed on whole.
+      if (route.request().resourceType() === 'eventsource') return route.abort()
       const { pathname, search } = new URL(route.request().url())
       const headers = { ...(await route.request().allHeaders()), host: new URL(faces.url).host, origin: faces.url }
       await route.fulfill({ response: await route.fetch({ url: `${faces.url}${pathname}${search}`, headers }) })
