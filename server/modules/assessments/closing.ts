@@ -2,8 +2,8 @@
 import { resultStates } from '#contract/results'
 import { cannot, type Context, type Sentence, type Services, sql, update } from '#platform'
 import { dismissExperts } from './panels/pool.ts'
-import { type Assessment, sessionsOf } from './read.ts'
-import { officeOf, type Standing, standingsOf } from './result.ts'
+import { type Assessment, officeOf, sessionsOf } from './read.ts'
+import { type Standing, standingsOf } from './result.ts'
 
 /** What keeps it open. */
 export async function obstacleTo(

@@ -1,6 +1,6 @@
 /** The period in which units say what they think of a scheme, and the office answers each. Source: ASSESS-COMMENTS. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { holds, roleNames } from '#contract/roles'
+import { holds } from '#contract/roles'
 import * as contract from '#contract/schemes'
 import {
   cannot,
@@ -18,10 +18,9 @@ import {
   update,
 } from '#platform'
 import { addWorkingDays, count, dayInWords, dayOf } from '#rules'
-import { type Assessment, getAssessed, getAssessment } from './read.ts'
+import { answering, type Assessment, getAssessed, getAssessment } from './read.ts'
 import { commentsOf, periodOf, unitsOf, workOn } from './work.ts'
 
-const answering = roleNames.filter((role) => holds(role, 'answer:assessment', true))
 /** Of one unit in one assessment. */
 const mostComments = 30
 

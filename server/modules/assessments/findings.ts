@@ -4,8 +4,7 @@ import type { putFinding } from '#contract/results'
 import { cannot, type Context, insert, isOneOf, type RawBuilder, Scope, sentAgain, sql, wrong } from '#platform'
 import { type Finding, inPoints } from '#rules'
 import type { Sitting } from './life.ts'
-import type { Assessment, Session } from './read.ts'
-import { officeOf } from './result.ts'
+import { type Assessment, officeOf, type Session } from './read.ts'
 
 /** The oldest first. */
 export const findingsOf = (ctx: Context, { county, id }: Session) =>

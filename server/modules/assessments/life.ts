@@ -19,8 +19,9 @@ import {
   getAssessment,
   getSeated,
   isVoid,
-  type Seat,
+  officeOf,
   scoresThatCount,
+  type Seat,
   seatsOf,
   type Session,
   whenOf,
@@ -69,7 +70,7 @@ export const change = (ctx: Context, { county, id }: Session, to: Partial<Sessio
 
 /** Event and audit, at the organisation that assesses: nothing of it shows on the unit's screens. */
 export const happened = (ctx: Context, type: string, { session, assessment }: Sitting): void =>
-  ctx.happened(type, { id: assessment.organisationId, county: assessment.county, path: assessment.path }, session.id, {
+  ctx.happened(type, officeOf(assessment), session.id, {
     data: { assessmentId: assessment.id, unitId: session.unitId },
   })
 

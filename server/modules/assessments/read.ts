@@ -1,6 +1,7 @@
 /** An assessment and its sessions, as each of the three who take part may reach them: the office, an expert, the unit. */
 import type { z } from 'zod'
 import type { Assessment as Shown, sessionStates } from '#contract/assessments'
+import { holds, roleNames } from '#contract/roles'
 import type { Sample } from '#contract/sessions'
 import { type Context, DomainError, type Node, sql } from '#platform'
 import { type Marks, type Measured, type When, yearEnd } from '#rules'
@@ -134,3 +135,9 @@ export const present = ({
   scheme,
   version,
 })
+
+/** Where its events are written: at the office, so that nothing of them shows on the screens of others. */
+export const officeOf = ({ organisationId, county, path }: Assessment) => ({ id: organisationId, county, path })
+
+/** The roles that answer for a unit. */
+export const answering = roleNames.filter((role) => holds(role, 'answer:assessment', true))

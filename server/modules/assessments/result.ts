@@ -110,6 +110,3 @@ export const appealsOf = (ctx: Context, { county, id }: Session) =>
   ctx.query(sql<z.output<typeof Result>['appeals'][number]>`
     select id as case_id, number, code, grounds, state, due_on, reason from assessments.appeal
     where county = ${county} and session_id = ${id} order by opened_at, id`)
-
-/** Where events of a result are written: at the office, so that nothing of them shows on the screens of others. */
-export const officeOf = ({ organisationId, county, path }: Assessment) => ({ id: organisationId, county, path })

@@ -3,14 +3,13 @@ import type { z } from 'zod'
 import { bands } from '#contract/assessments'
 import type { BodyOf } from '#contract/operation'
 import type { Feedback, tellResult } from '#contract/results'
-import { holds, roleNames } from '#contract/roles'
 import { cannot, type Context, holdersOf, insert, type Sentence, type Services, tell, wrong } from '#platform'
 import { dayInWords, dayOf, differences, explain, type Finding, proposedWords, type ToldLine } from '#rules'
 import { findingsOf, mustBeUnderWay, refuseOwnUnit } from './findings.ts'
 import type { Sitting } from './life.ts'
 import { followMending } from './mending.ts'
-import { scoresThatCount, whenOf } from './read.ts'
-import { appealEnds, isToTell, officeOf, resultStanding, type RestsOn, type Standing, versionsOf } from './result.ts'
+import { answering, officeOf, scoresThatCount, whenOf } from './read.ts'
+import { appealEnds, isToTell, resultStanding, type RestsOn, type Standing, versionsOf } from './result.ts'
 
 type Draft = z.output<typeof Feedback>
 
@@ -76,8 +75,6 @@ function withWords(draft: Draft, { toMend, strengths, help }: Written): Draft {
   const lines = draft.lines.map((line) => ({ ...line, toMend: toMend.includes(line.code) }))
   return { ...draft, lines, strengths: strengths.trim(), help: help.trim() }
 }
-
-const answering = roleNames.filter((role) => holds(role, 'answer:assessment', true))
 
 /**
  * The session must be held by the transaction. What was told already is not told again.

@@ -1,10 +1,10 @@
 /** Telling people of their sessions: once when the schedule is announced, again when theirs has changed, the day before, and on the day. */
 import { cannot, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
 import { clockOf, dayOf, momentOn, type Sentence } from '#rules'
-import { type Assessment, isVoid } from '../read.ts'
+import { type Assessment, isVoid, officeOf } from '../read.ts'
 import { clashesOf, mustHavePlan, standingOf, untold } from './plan.ts'
 import { diary, mustBeOpen, of } from './pool.ts'
-import { holdUnits, inTime, listUnits, momentInWords, officeOf, peopleOfUnit, sits, sitting, type Unit, unitsOf } from './units.ts'
+import { holdUnits, inTime, listUnits, momentInWords, peopleOfUnit, sits, sitting, type Unit, unitsOf } from './units.ts'
 
 /** One notice for each person of these sessions; an expert's names all that they have among `all`. */
 async function noticesOf(ctx: Context, units: readonly Unit[], all: readonly Unit[], notice: Omit<Notice, 'accountId' | 'body' | 'href'>) {

@@ -5,11 +5,11 @@ import { cannot, type Context, type Services, wrong } from '#platform'
 import { ring, type RoomNow, roomsNow } from '#rooms'
 import { dayOf } from '#rules'
 import { isLive, openVideo } from '../life.ts'
-import type { Assessment } from '../read.ts'
+import { type Assessment, officeOf } from '../read.ts'
 import { hoursOf } from './hours.ts'
 import { findPlan } from './plan.ts'
 import { mustBeOpen } from './pool.ts'
-import { type Appointed, appointmentOf, inTime, isAhead, officeOf, peopleOfUnit, sitting, type Unit, unitsOf } from './units.ts'
+import { type Appointed, appointmentOf, inTime, isAhead, peopleOfUnit, sitting, type Unit, unitsOf } from './units.ts'
 
 type Desk = ReturnsOf<typeof contract.getDesk>
 

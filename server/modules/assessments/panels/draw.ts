@@ -5,9 +5,9 @@ import type { BodyOf } from '#contract/operation'
 import { type Draw as Shown, expertFields, type putDraw } from '#contract/panels'
 import { cannot, type Context, DomainError, insert, relation, sql, wrong } from '#platform'
 import { count, drawPanels } from '#rules'
-import { type Assessment, whenOf } from '../read.ts'
+import { type Assessment, officeOf, whenOf } from '../read.ts'
 import { inLot, mustBeOpen, of, poolOf } from './pool.ts'
-import { holdUnits, officeOf } from './units.ts'
+import { holdUnits } from './units.ts'
 
 type Draw = Omit<z.output<typeof Shown>, 'seedHash' | 'published'> &
   NonNullable<z.output<typeof Shown>['published']> & { isPublished: boolean }

@@ -5,9 +5,9 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/panels'
 import { cannot, type Context, DomainError, put, sql, update, wrong } from '#platform'
 import { clashes, dayInWords, dayOf, type Placed, scheduleAround, solveSchedule, worksOn } from '#rules'
-import type { Assessment } from '../read.ts'
+import { type Assessment, officeOf } from '../read.ts'
 import { type Expert, mustBeOpen, of, poolOf } from './pool.ts'
-import { holdUnits, officeOf, type Unit, unitsOf } from './units.ts'
+import { holdUnits, type Unit, unitsOf } from './units.ts'
 
 type Frame = z.output<typeof contract.Frame>
 

@@ -9,10 +9,10 @@ import { drawReplacement } from '#rules'
 import { putOut } from '#rooms'
 import { panelChanged } from '../life.ts'
 import { atOfficeOrAbove, partyTo, refuseParty } from '../parties.ts'
-import type { Assessment } from '../read.ts'
+import { type Assessment, officeOf } from '../read.ts'
 import { drawsOf, newSeed } from './draw.ts'
 import { diary, type Expert, givePost, inLot, mustBeOpen, poolOf } from './pool.ts'
-import { appointmentOf, holdUnits, isAhead, momentInWords, officeOf, peopleOfOffice, peopleOfUnit, sits, type Unit } from './units.ts'
+import { appointmentOf, holdUnits, isAhead, momentInWords, peopleOfOffice, peopleOfUnit, sits, type Unit } from './units.ts'
 
 export interface Vacancy {
   sessionId: string

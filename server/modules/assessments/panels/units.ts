@@ -69,6 +69,3 @@ const whoMay = (ctx: Context, organisationId: string, permission: Permission) =>
 
 export const peopleOfUnit = (ctx: Context, unitId: string) => whoMay(ctx, unitId, 'answer:assessment')
 export const peopleOfOffice = (ctx: Context, { organisationId }: Assessment) => whoMay(ctx, organisationId, 'run:assessment')
-
-/** The place at which whatever the office does is written down. */
-export const officeOf = ({ organisationId, county, path }: Assessment) => ({ id: organisationId, county, path })
