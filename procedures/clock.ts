@@ -3,7 +3,7 @@
  * the day of the event does not, nor does the day on which a stop begins; the day on which it ends does. Working days follow the State Council's notice and
  * the local holidays of autonomous areas. A time in days or months that would end on a day of rest ends on the next working day. Source: 行政许可法 82, 45, 民法典 203.
  */
-import { addDays, addMonths, calendarOf, changeOn, cite, dayOf, daysFrom, rule, type Sentence, type When } from '#rules'
+import { addDays, addMonths, cite, dayOf, daysFrom, rule, type Sentence, type When, workDay } from '#rules'
 import type { TimeRule, Within } from './procedure.ts'
 
 /** Minutes and hours (紧急工作时) run day and night, holidays too; working hours (工作时) while offices are open. Source: CJ/T 315-2009. */
@@ -61,29 +61,7 @@ export const timeInWords = ({ n, unit }: Time): Sentence => unitWords[unit](n)
 export const sourceOf = (reference: Within): Sentence =>
   typeof reference === 'string' ? cite(reference.split('.')[0] ?? '') : reference.source
 
-type WorkDay = { working: boolean; provisional: boolean }
-const natural: WorkDay = { working: true, provisional: false }
-const years = new Map<string, ReadonlyMap<string, WorkDay>>()
-
-/** Each year of a county is looked up once. @param at county code */
-function workDay(day: string, at: string): WorkDay {
-  const change = changeOn(day, at)
-  if (change !== undefined) return { working: change.works, provisional: false }
-  const year = day.slice(0, 4)
-  const key = `${at} ${year}`
-  let known = years.get(key)
-  if (known === undefined) {
-    const days = calendarOf(`${year}-01-01`, `${year}-12-31`, { county: at, market: null })
-    known = new Map(
-      days.map(({ day: each, work, holidays, provisional }) => {
-        const local = holidays.some(({ reach }) => reach === 'LOCAL')
-        return [each, { working: !local && (work === 'WORKDAY' || work === 'MAKE_UP'), provisional }]
-      }),
-    )
-    years.set(key, known)
-  }
-  return known.get(day) ?? { working: false, provisional: true }
-}
+const natural = { working: true, provisional: false }
 
 /** The next working day of a place after this one, or so many later. */
 export const nextWorkingDay = (day: string, at: string, n = 1): string => dueAfter(day, { n, unit: 'workingDays' }, [], at)?.day ?? day

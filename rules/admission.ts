@@ -1,9 +1,9 @@
 /** 发展党员: the days that deadlines.ts does not have, and what a resolution about somebody says. Source: 发展党员工作细则 (2014). */
+import { addWorkingDays } from './calendar.ts'
 import { inChinese, said } from './cite.ts'
 import { addDays, addMonths, addYears } from './dates.ts'
 import { dated, type Deadline, deadline, probationEnds } from './deadlines.ts'
 import { count, rule, type Ruled, type When } from './rule.ts'
-import { addWorkingDays } from './workdays.ts'
 
 /** First day on which somebody may apply. */
 export function adultFrom(bornOn: string, when: When): Deadline {
@@ -54,7 +54,7 @@ export function isTrained(days: number, hours: number, when: When): Ruled & { me
 export function meetingAfterNotice(postedOn: string, at: string): Deadline & { until: string } {
   const when = { on: postedOn, at }
   const days = count('DEV-PUBLICITY', 'workingDays', when)
-  const until = addWorkingDays(postedOn, days)
+  const until = addWorkingDays(postedOn, days, at)
   const day = addDays(until, 1)
   const sentence = {
     zh: `${dated(postedOn).zh}贴出公示，${days}个工作日到${dated(until).zh}，最早${dated(day).zh}开支部大会`,

@@ -1,10 +1,11 @@
 /** 选拔任用: the decision of a committee, and the days of an appointment. With moves.ts this is the door `#rules/appointment`, which only the intranet enters. */
+import './intranet.ts'
+import { addWorkingDays } from './calendar.ts'
 import { said } from './cite.ts'
 import { addDays, addYears } from './dates.ts'
 import { dated, type Deadline, deadline } from './deadlines.ts'
 import { cadreQuorum, resolution } from './quorum.ts'
 import { count, type Sentence, type When } from './rule.ts'
-import { addWorkingDays } from './workdays.ts'
 
 export { type Finding, findingsOf, type Holder, kinInLine, type Move, type Seat } from './moves.ts'
 
@@ -49,7 +50,7 @@ export const noticeDays = (on: string, at: string): number => count('CADRE-PUBLI
 /** Last day of a public notice. The day on which it goes up is no whole day, and does not count. */
 export function noticeUntil(on: string, at: string): Deadline {
   const days = noticeDays(on, at)
-  const day = addWorkingDays(on, days)
+  const day = addWorkingDays(on, days, at)
   return deadline('CADRE-PUBLICITY', { on, at }, day, {
     zh: `${dated(on).zh}公开，从次日起公示${days}个工作日，到${dated(day).zh}`,
     en: `Public since ${dated(on).en}: ${days} working days from the next day, until ${dated(day).en}`,

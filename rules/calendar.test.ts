@@ -1,7 +1,7 @@
 /** Given a county and its town, when the days are looked at, then each says what it is to the people there. */
 import { SolarDay } from 'tyme4ts'
 import { describe, expect, test } from 'vitest'
-import { calendarOf } from './calendar.ts'
+import { addWorkingDays, calendarOf } from './calendar.ts'
 import { isMarketDay, marketInWords } from './calendarMarket.ts'
 import { addDays } from './dates.ts'
 
@@ -14,6 +14,12 @@ function dayOf(day: string, place = nowhere) {
   if (found === undefined) throw new Error(day)
   return found
 }
+
+test('working days are counted past the days of the law in a year without a notice, and past those of an autonomous area', () => {
+  // 1 January 2097 is a Tuesday.
+  expect(addWorkingDays('2096-12-31', 1, nowhere.county)).toBe('2097-01-02')
+  expect([nowhere.county, '532301'].map((county) => addWorkingDays('2026-04-14', 1, county))).toEqual(['2026-04-15', '2026-04-17'])
+})
 
 describe('a published year', () => {
   test.each([

@@ -7,7 +7,7 @@ import data from './calendarDays.json' with { type: 'json' }
 import { isMarketDay, type Market } from './calendarMarket.ts'
 import { addDays, daysFrom } from './dates.ts'
 import type { Sentence } from './rule.ts'
-import { calendarChanges, changeOn, isPublished, isWorkday, noonOf, noticeOn } from './workdays.ts'
+import { calendarChanges, changeOn, isPublished, noonOf, noticeOn } from './workdays.ts'
 
 export interface CalendarDay {
   day: string
@@ -48,6 +48,38 @@ export function calendarOf(from: string, until: string, { county, market }: Cale
     const day = addDays(from, n)
     return changed(dayAt(day, local.get(day) ?? [], market), county)
   })
+}
+
+type WorkDay = { working: boolean; provisional: boolean }
+const years = new Map<string, ReadonlyMap<string, WorkDay>>()
+
+/** Do the offices of a county work on this day? Not on its own holidays either. Each of its years is looked up once. @param county six digits */
+export function workDay(day: string, county: string): WorkDay {
+  const change = changeOn(day, county)
+  if (change !== undefined) return { working: change.works, provisional: false }
+  const year = day.slice(0, 4)
+  const key = `${county} ${year}`
+  let known = years.get(key)
+  if (known === undefined) {
+    const days = calendarOf(`${year}-01-01`, `${year}-12-31`, { county, market: null })
+    known = new Map(
+      days.map(({ day: each, work, holidays, provisional }) => {
+        const local = holidays.some(({ reach }) => reach === 'LOCAL')
+        return [each, { working: !local && (work === 'WORKDAY' || work === 'MAKE_UP'), provisional }]
+      }),
+    )
+    years.set(key, known)
+  }
+  return known.get(day) ?? { working: false, provisional: true }
+}
+
+export const worksOn = (day: string, county: string): boolean => workDay(day, county).working
+
+/** The `n`th working day of a county after this one; the day after the event is the first. */
+export function addWorkingDays(day: string, n: number, county: string): string {
+  let current = day
+  for (let left = n; left > 0; left -= Number(worksOn(current, county))) current = addDays(current, 1)
+  return current
 }
 
 /** What was laid down late takes the place of all else that is known of a day. */
@@ -92,7 +124,7 @@ function nationalDay(day: string): Omit<CalendarDay, 'market'> {
   const weekday = ((new Date(`${day}T00:00:00Z`).getUTCDay() + 6) % 7) + 1
   const published = isKnown(day.slice(0, 4))
   const national = published ? publishedHoliday(day) : lawfulHoliday(day)
-  const working = published ? isWorkday(day) : weekday <= 5 && national === undefined
+  const working = (published ? noticeOn(day)?.work : undefined) ?? (weekday <= 5 && national === undefined)
   return {
     day,
     weekday,

@@ -2,6 +2,7 @@
  * 职级, the twelve grades of civil servants: from which day somebody may be promoted, and how the years were counted. The years are a least, never a claim.
  * With gradeQuota.ts and service.ts this is the door `#rules/grades`, which only the intranet enters.
  */
+import './intranet.ts'
 import { said } from './cite.ts'
 import { addDays, addMonths } from './dates.ts'
 import { dated } from './deadlines.ts'

@@ -5,10 +5,11 @@ import { citationOf, cite, inChinese } from './cite.ts'
 import { type Circumstances, dutiesOf, lookAgainOn } from './duties.ts'
 import { type FloatFacts, floatClocks } from './floatClocks.ts'
 import { waysToLook } from './floating.ts'
+import './intranet.ts'
 import { parametersOf, paramsInWords, withParameter } from './parameters.ts'
 import { provisionAmiss } from './provision.ts'
 import released from './released.json' with { type: 'json' }
-import { count, everywhere, findRule, holdWordings, type LocalWording, rule, versionOf, wordingOf } from './rule.ts'
+import { allRules, count, everywhere, findRule, holdWordings, type LocalWording, rule, versionOf, wordingOf } from './rule.ts'
 import { dutiesOfYear } from './year.ts'
 
 const when = { on: '2026-03-10', at: '532530' }
@@ -16,7 +17,7 @@ const when = { on: '2026-03-10', at: '532530' }
 describe('the catalogue', () => {
   test('has each rule once', () => {
     expect(catalogue.rules).toHaveLength(catalogue.count)
-    expect(new Set(catalogue.rules.map(({ id }) => id)).size).toBe(catalogue.count)
+    expect(new Set(allRules().map(({ id }) => id)).size).toBe(allRules().length)
   })
 
   test('refuses an id that is not there', () => {
@@ -25,8 +26,8 @@ describe('the catalogue', () => {
   })
 
   test('gives every rule a version, the same each time and another one for another wording', () => {
-    const versions = catalogue.rules.map(({ id }) => versionOf(id, when))
-    expect(versions).toEqual(catalogue.rules.map(({ id }) => versionOf(id, when)))
+    const versions = allRules().map(({ id }) => versionOf(id, when))
+    expect(versions).toEqual(allRules().map(({ id }) => versionOf(id, when)))
     expect(versionOf('MEET-GENERAL', when)).not.toBe(versionOf('MEET-COMMITTEE', when))
   })
 
@@ -37,7 +38,7 @@ describe('the catalogue', () => {
       versions.filter((version) => wordingOf(id, version) === undefined).map((version) => `${id} ${version}`),
     )
     expect(lost, 'put the wording before under `earlier` in rules.json').toEqual([])
-    const unlisted = catalogue.rules.flatMap(({ id }) =>
+    const unlisted = allRules().flatMap(({ id }) =>
       known[id]?.includes(versionOf(id, everywhere)) === true
         ? []
         : [`"${id}": ${JSON.stringify([...(known[id] ?? []), versionOf(id, everywhere)])},`],
@@ -228,14 +229,14 @@ describe('what an area lays down', () => {
   })
 
   test('has a name people know for every number it may state', () => {
-    const numbers = catalogue.rules.flatMap(({ configurable, params }) => (configurable ? parametersOf(params) : []))
+    const numbers = allRules().flatMap(({ configurable, params }) => (configurable ? parametersOf(params) : []))
     expect(numbers.filter(({ name }) => /[a-zA-Z]/.test(name.zh.replaceAll('dp', ''))).map(({ path }) => path)).toEqual([])
     expect(paramsInWords(rule('MEET-GENERAL', when).params).zh).toBe('每季度，至少1')
     expect(withParameter(rule('ORG-COMMITTEE-MIN', when).params, 'seats.max', 7)).toMatchObject({ min: 7, seats: { min: 3, max: 7 } })
   })
 
   test('every rule that leaves room may be laid down as it reads, so that one starts from there', () => {
-    const rules = catalogue.rules.filter(({ configurable }) => configurable)
+    const rules = allRules().filter(({ configurable }) => configurable)
     const amiss = rules.flatMap(
       ({ id, params }) => provisionAmiss({ ruleId: id, at: '532530', from: '2026-05-01', params }, '2026-03-10')?.field ?? [],
     )
@@ -246,7 +247,11 @@ describe('what an area lays down', () => {
 
 describe('a citation', () => {
   test('has no Chinese in English', () => {
-    expect(catalogue.rules.map(({ id }) => cite(id).en).filter((en) => /\p{Script=Han}/u.test(en))).toEqual([])
+    expect(
+      allRules()
+        .map(({ id }) => cite(id).en)
+        .filter((en) => /\p{Script=Han}/u.test(en)),
+    ).toEqual([])
   })
 
   test('names article or chapter where they are verified', () => {

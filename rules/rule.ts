@@ -91,8 +91,16 @@ export function holdWordings(all: readonly LocalWording[]): void {
 export const wordingsAhead = ({ on, at }: When): string[] =>
   [...local.values()].flatMap((readings) => readings.flatMap(({ area, from }) => (from > on && at.startsWith(area) ? [from] : [])))
 
+let added: readonly Rule[] = []
+
 /** Every rule, as it reads in general. */
-export const allRules = (): readonly Rule[] => catalogue.rules
+export const allRules = (): readonly Rule[] => [...catalogue.rules, ...added]
+
+/** Rules that only one zone has. */
+export function addRules(rules: readonly Rule[]): void {
+  added = [...added, ...rules]
+  byId = undefined
+}
 
 function general(id: string): Rule {
   const found = findRule(id)

@@ -3,9 +3,10 @@
  * units through (panel, time) to the rooms of that time. It finds a schedule whenever there is one at these times, and the one that ends first.
  * Where there is none it names units that are more than their places, which anybody can count.
  */
+import { worksOn } from './calendar.ts'
 import { addDays, dayInWords } from './dates.ts'
 import type { Sentence } from './rule.ts'
-import { areTooClose, awayAt, type Circumstances, clockOf, type Frame, type Placed, startsOf, worksOn } from './sittings.ts'
+import { areTooClose, awayAt, type Circumstances, clockOf, type Frame, type Placed, startsOf } from './sittings.ts'
 
 export interface ScheduleAsked extends Circumstances {
   /** Sessions that stay where they are. */

@@ -2,9 +2,9 @@
  * The days of an assessment: when sessions can begin, and what is wrong with a schedule.
  * Moments are milliseconds since 1970; times of day are those of Asia/Shanghai on every device.
  */
+import { worksOn } from './calendar.ts'
 import { dayInWords, dayOf } from './dates.ts'
 import type { Sentence } from './rule.ts'
-import { changeOn, isWorkday } from './workdays.ts'
 
 /** What the office lays down. Lengths are minutes. */
 export interface Frame {
@@ -84,8 +84,6 @@ export const clockOf = (moment: string | number): string => new Date(new Date(mo
 
 /** Milliseconds of a day and a time of Asia/Shanghai. */
 export const momentOn = (day: string, clock: string): number => Date.parse(`${day}T${clock}:00+08:00`)
-
-export const worksOn = (day: string, county: string): boolean => changeOn(day, county)?.works ?? isWorkday(day)
 
 /** The moments at which sessions begin, as closely as lengths and pauses allow. */
 export function startsOf({ days, hours, reading, talk, pause }: Frame, county: string): number[] {

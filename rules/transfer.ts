@@ -1,5 +1,5 @@
 /** 组织关系介绍信: how long a letter is valid, and by when its receipt is due. Source: TRF-VALIDITY, TRF-TIMES. */
-import { calendarOf } from './calendar.ts'
+import { addWorkingDays } from './calendar.ts'
 import { addDays, addMonths } from './dates.ts'
 import { dated, type Deadline, deadline } from './deadlines.ts'
 import { count, rule, type Sentence, type When } from './rule.ts'
@@ -15,11 +15,7 @@ export interface Journey {
 }
 
 /** A time that would end on a day of rest ends on the next working day. Source: 民法典 203. */
-function atWork(day: string, county: string): string {
-  const days = calendarOf(day, addDays(day, 20), { county, market: null })
-  const works = days.find(({ work, holidays }) => ['WORKDAY', 'MAKE_UP'].includes(work) && holidays.every(({ reach }) => reach !== 'LOCAL'))
-  return works?.day ?? day
-}
+const atWork = (day: string, county: string): string => addWorkingDays(addDays(day, -1), 1, county)
 
 /** So many days a letter may be valid at most. */
 const longestLetter = (when: When): number => count('TRF-VALIDITY', 'maxDays', when)

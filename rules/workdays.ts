@@ -1,7 +1,6 @@
-/** Working days of the State Council's yearly notice, make-up Saturdays and Sundays included; years not yet published fall back to weekends. */
+/** The State Council's yearly notice, and days that were changed after it. Whoever counts working days asks calendar.ts, which knows other years too. */
 import calendar from 'chinese-days'
 import changes from './calendarChanges.json' with { type: 'json' }
-import { addDays } from './dates.ts'
 
 /** Days that were made days of rest, or of work, after their year was published. `area`: how the codes of its counties begin. */
 export const calendarChanges = changes
@@ -26,18 +25,6 @@ export function noticeOn(day: string): { work: boolean; name: { zh: string; en: 
   const { work, name } = calendar.getDayDetail(day)
   const [en = '', zh] = name.split(',')
   return zh === undefined ? undefined : { work, name: { zh, en } }
-}
-
-export const isWorkday = (day: string): boolean => noticeOn(day)?.work ?? new Date(`${day}T00:00:00Z`).getUTCDay() % 6 !== 0
-
-/** The `n`th working day after this one; the day after the event is the first. */
-export function addWorkingDays(day: string, n: number): string {
-  let current = day
-  for (let left = n; left > 0;) {
-    current = addDays(current, 1)
-    if (changeOn(current, '530000')?.works ?? isWorkday(current)) left -= 1
-  }
-  return current
 }
 
 /** The calendar reads the day of a moment in the zone of the device, so it is given noon there: the same day in every zone. */

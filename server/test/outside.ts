@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { innerOperations } from '#contract/intranet'
 import { innerProcedures } from '#procedures/intranet'
+import law from '../../rules/intranet.json' with { type: 'json' }
 import { innerModules } from '../intranet.ts'
 import { filesBelow } from './imports.ts'
 
@@ -15,6 +16,7 @@ export const innerTables = innerModules.flatMap(({ tables }) => tables.map(({ ta
 const names = [
   ...innerTables,
   ...innerOperations.flatMap(({ id, summary }) => [id, ...(summary.zh.length >= 8 ? [summary.zh] : [])]),
+  ...law.rules.map(({ id }) => id),
   ...innerProcedures.flatMap(({ code }) => [`"${code}"`]),
   ...'干部档案 任免审批表 公务员登记 职级晋升'.split(' '),
 ]

@@ -39,8 +39,7 @@ test('the pages of the extranet hold no page, sentence or operation of the intra
   const { dist } = inject('demo')
   const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(js|css|html|json)$/.test(file))
   expect(files.length).toBeGreaterThan(10)
-  // The catalogue of published rules is the same in both zones, with those on cadres and civil servants. One has such a name.
-  const read = (file: string) => readFileSync(join(dist, file), 'utf8').replaceAll('职级晋升任职年限', '')
+  const read = (file: string) => readFileSync(join(dist, file), 'utf8')
   const found = files.flatMap((file) =>
     innerIn(`${file} ${read(file)}`, [...innerSentences, 'intranet/']).map((name) => `${file}: ${name}`),
   )

@@ -59,7 +59,7 @@ export async function stopAsking(ctx: Context, assessment: Assessment): Promise<
 export async function askForComments(ctx: Context, assessment: Assessment, edition: number): Promise<void> {
   const { county, id, title } = assessment
   const today = dayOf(ctx.now)
-  const commentsUntil = addWorkingDays(today, count('ASSESS-COMMENTS', 'workingDays', { on: today, at: county }))
+  const commentsUntil = addWorkingDays(today, count('ASSESS-COMMENTS', 'workingDays', { on: today, at: county }), county)
   const until = dayInWords(commentsUntil, today)
   await stopAsking(ctx, assessment)
   await ctx.query(update('assessments.assessment', { county, id }, { state: 'CONSULTING', commentsUntil, consulted: edition }))

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { Day, Id, line } from '#contract/words'
+import { findNode } from '#organisations'
 import { type Context, hashOf, put, type Services, sql, wrong } from '#platform'
 import { addDays, addWorkingDays, dayOf, daysFrom, tooPersonal } from '#rules'
 import { send, type Stream } from './streams.ts'
@@ -36,10 +37,11 @@ const keep = (ctx: Context, table: string, id: string, row: object | null) =>
   ctx.query(row === null ? sql`delete from ${sql.table(table)} where id = ${id}` : put(table, ['id'], { id, ...row }))
 
 /** The days on which it stands when it arrives today: no fewer days, and no fewer working days. */
-function daysOnArrival({ fromOn, untilOn }: Days, today: string): Days {
+function daysOnArrival({ fromOn, untilOn }: Days, today: string, county: string): Days {
   if (today <= fromOn) return { fromOn, untilOn }
   let last = today
-  for (let day = addWorkingDays(fromOn, 1); day <= untilOn; day = addWorkingDays(day, 1)) last = addWorkingDays(last, 1)
+  const next = (day: string) => addWorkingDays(day, 1, county)
+  for (let day = next(fromOn); day <= untilOn; day = next(day)) last = next(last)
   const shifted = addDays(untilOn, daysFrom(fromOn, today) - 1)
   return { fromOn: today, untilOn: last > shifted ? last : shifted }
 }
@@ -63,7 +65,8 @@ export const notices: Stream<Notice> = {
   async receive(ctx, services, id, notice) {
     const contentHash = notice && contentHashOf(notice)
     if (await ctx.find(sql`select from exchange.notice where id = ${id} and content_hash = ${contentHash}`)) return
-    const shown = notice && { contentHash: contentHashOf(notice), ...daysOnArrival(notice, dayOf(ctx.now)) }
+    const { county = '000000' } = (notice && (await findNode(ctx, notice.organisationId))) ?? {}
+    const shown = notice && { contentHash: contentHashOf(notice), ...daysOnArrival(notice, dayOf(ctx.now), county) }
     await keep(ctx, 'exchange.notice', id, notice && { ...notice, contentHash })
     await keep(ctx, 'exchange.notice_shown', id, shown)
     await send(ctx, services, noticesShown, id, shown)
