@@ -111,7 +111,7 @@ export const putFact = operation({
     version: Version.optional(),
   }),
   returns: z.object({ id: Id, version: Version }),
-  fails: ['ID_TAKEN', 'STALE_VERSION', 'OWN_FILE', 'SEALED', 'DECIDED'],
+  fails: ['ID_TAKEN', 'STALE_VERSION', 'OWN_FILE', 'SEALED', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const strikeFact = operation({
@@ -121,7 +121,7 @@ export const strikeFact = operation({
   summary: { zh: '划去记错的一项；原文留存', en: 'Strike out a fact that was wrong; its wording is kept' },
   access: keeping,
   returns: Done,
-  fails: ['OWN_FILE', 'SEALED', 'DECIDED'],
+  fails: ['OWN_FILE', 'SEALED', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 const unit = {
@@ -169,7 +169,7 @@ export const putUnit = operation({
   params: idParams('organisationId', 'unitId'),
   body: z.strictObject({ ...unit, version: Version.optional() }),
   returns: Done,
-  fails: ['ID_TAKEN', 'STALE_VERSION'],
+  fails: ['ID_TAKEN', 'STALE_VERSION', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const putPosition = operation({
@@ -181,7 +181,7 @@ export const putPosition = operation({
   params: idParams('organisationId', 'unitId', 'positionId'),
   body: z.strictObject({ ...position, version: Version.optional() }),
   returns: Done,
-  fails: ['ID_TAKEN', 'STALE_VERSION'],
+  fails: ['ID_TAKEN', 'STALE_VERSION', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const openSealed = operation({

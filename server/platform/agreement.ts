@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { Operation } from '#contract/operation'
-import { holds, isOffice, type Permission, roleNames, roles } from '#contract/roles'
+import { holds, isOffice, type Permission, permissionsOf, roleNames, roles } from '#contract/roles'
 import { mustBeFresh } from './authorize.ts'
 import { type Caller, inNameOf, type Node } from './caller.ts'
 import type { Context } from './context.ts'
@@ -32,7 +32,7 @@ const tooMany = () =>
 
 export interface Wish {
   operation: Operation
-  /** What the other person must hold at this node or above it. */
+  /** What the other person must hold at this node, or above it where that reaches down. */
   needs: Permission
   node: Pick<Node, 'id' | 'path' | 'county'>
   /** What is asked for, in a sentence that the other person can judge. */
@@ -53,7 +53,7 @@ export interface Wish {
 const ended = (sentence: string, stop: string): string => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
 
 function waiting({ about, needs }: Pick<Wish, 'about' | 'needs'>): DomainError {
-  const others = roleNames.filter((role) => isOffice(role) && holds(role, needs)).map((role) => roles[role])
+  const others = roleNames.filter((role) => isOffice(role) && holds(role, needs, true)).map((role) => roles[role])
   const zh = others.map((role) => role.zh).join('或')
   const en = others.map((role) => role.en.toLowerCase()).join(' or ')
   return new DomainError('AGREEMENT_NEEDED', {
@@ -179,12 +179,13 @@ function waitsFor(ctx: Context): RawBuilder<boolean> {
   const { id, posts } = ctx.account
   const reach = posts
     .filter(({ role }) => isOffice(role))
-    .flatMap(({ role, node }) => roles[role].may.map((needs) => ({ needs, within: node.path })))
+    .flatMap(({ role, node }) => permissionsOf(role, true).map((needs) => ({ needs, within: node.path, below: holds(role, needs) })))
   return sql<boolean>`state = 'ASKED' and good_until > ${ctx.now}
     and not exists (select from platform.account a where a.id = ${id} and ${isOneOf({ accounts: sql`(account_id || concerns)` })})
     and exists (
-      select from unnest(${reach.map(({ needs }) => needs)}::text[], ${reach.map(({ within }) => within)}::text[]) may(needs, within)
-      where may.needs = agreement.needs and starts_with(path, may.within))`
+      select from unnest(${reach.map(({ needs }) => needs)}::text[], ${reach.map(({ within }) => within)}::text[],
+        ${reach.map(({ below }) => below)}::boolean[]) may(needs, within, below)
+      where may.needs = agreement.needs and (path = may.within or (may.below and starts_with(path, may.within))))`
 }
 
 /** What waits for the caller's word, and of the last 30 days what they have asked for and what they have decided. */

@@ -1,6 +1,7 @@
 /** What the steps of an appointment check, and what they write into the file. */
 import { accountsNear, addFact, endFact, factsOf, getFile, isNearAny, look } from '#cadres'
 import { type Consequences, listedIn, type Whole } from '#cases'
+import { holds } from '#contract/roles'
 import { shownSince, withdrawNotice } from '#exchange'
 import { cannot, type Context, DomainError, hashOf, idOf, type Node, type Sentence, type Services, wrong } from '#platform'
 import type { Answers } from '#procedures'
@@ -141,6 +142,13 @@ const steps: Readonly<Record<string, Brings>> = {
   publish,
   async takeOffice(ctx, office, whole, said) {
     const { answers } = whole.life
+    if (answers['promotes'] === true && said['elected'] === true && !holds(ctx.post.role, 'decide:personnel', true))
+      throw wrong(
+        'INVALID',
+        'body.answers.elected',
+        '选举产生的不设试用期，所以这一步请负责人办理；负责人的“今天”上也有这件事。',
+        'An election takes the probation away, so a head takes this step. It is on their Today too.',
+      )
     const stood = answers['promotes'] === true ? { stood: stoodOutside(await shownSince(ctx, whole.id), dayOf(ctx.now), whole.county) } : {}
     await lockPositions(ctx, office)
     const board = await boardOf(ctx, office)
@@ -201,7 +209,7 @@ export const ofAppointments: Partial<Consequences> = {
     await getFile(ctx, office, cadreId)
     return { ...(await steps[step]?.(ctx, office, whole, said, services)), apart: await accountsNear(ctx, office, [cadreId]) }
   },
-  async prints(ctx, services, whole, paper) {
+  async seen(ctx, services, whole, paper) {
     const cadreId = idIn(whole.life.answers, 'candidate')
     return (await look(ctx, services, await officeOf(ctx, whole), cadreId, 'APPOINTMENT', { only: ['CAREER'], paper })).watermark
   },

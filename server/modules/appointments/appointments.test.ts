@@ -144,6 +144,29 @@ test('whoever comes to the office later does not read the case that is about the
   const running = await inspected(await cadre('许国庆'), (await plantBureau(officer, office, '气象局')).chief)
   const later = await inner.signIn('PERSONNEL_OFFICER', office, { name: '许国庆' })
   expect((await later.ask(getCase, { params: running })).status).toBe(404)
+  const listed = async (who: Person) => JSON.stringify(await who.call(listCases, { params: params(), query: { view: 'all' } }))
+  expect([(await listed(officer)).includes(running.caseId), (await listed(later)).includes(running.caseId)]).toEqual([true, false])
+})
+
+test('to read a case is a look at its file, and so is a motion that is refused for what the file says', async () => {
+  const { chief } = await plantBureau(officer, office, '档案局')
+  const [read, barred] = [await cadre('段宏伟'), await cadre('马春生')]
+  const looks = async ({ name }: Chosen) => (await head.call(listFileLooks, { params: params(), query: { q: name } })).items.length
+  const running = await begin(officer, motion(read, chief))
+  const before = await looks(read)
+  await officer.call(getCase, { params: running })
+  await writeFact(officer, fileOf(barred), { kind: 'SANCTION', from: today, answers: { sanction: 'WARNING', by: '县监委' } })
+  expect(JSON.stringify(await officer.refusal(openCase, motion(barred, chief)))).toContain('处分期间')
+  expect([await looks(read), await looks(barred)]).toEqual([before + 1, 1])
+})
+
+test('one officer neither fills a position beyond its places nor raises them', async () => {
+  const { unitId, chief } = await plantBureau(officer, office, '民政局')
+  await cadre('周建华', 'TOWNSHIP_CHIEF', chief)
+  await expect(cadre('吴永强', 'TOWNSHIP_CHIEF', chief)).rejects.toThrow('AGREEMENT_NEEDED')
+  const body = { name: '局长', level: 'TOWNSHIP_CHIEF', places: 2, reportsTo: null, leads: true, guarded: false, version: 1 } as const
+  const refusal = await officer.refusal(putPosition, { params: { ...params(), unitId, positionId: chief.entryId }, body })
+  expect(JSON.stringify(refusal)).toMatch(/AGREEMENT_NEEDED.*职数1名.*职数2名/)
 })
 
 test('what was moved is what is carried out: no promotion is passed off as a move, and no position changed meanwhile', async () => {
@@ -156,7 +179,7 @@ test('what was moved is what is carried out: no promotion is passed off as a mov
   })
   const [passedOff, changed] = [await decided(one, chief), await decided(other, deputy)]
   await officer.call(strikeFact, { params: sham })
-  await officer.call(putPosition, {
+  await head.call(putPosition, {
     params: { ...params(), unitId, positionId: deputy.entryId },
     body: { name: '常务副局长', level: 'TOWNSHIP_DEPUTY', places: 1, reportsTo: null, leads: true, guarded: false, version: 1 },
   })
@@ -251,6 +274,7 @@ test('from the motion to the end of probation, with a late disc and an objection
   await passTo('2026-03-19')
   expect(await refused(officer, running, 'takeOffice', takeOffice)).toContain('有反映')
   await take(head, running, 'clear', { answer: '学历属实' })
+  expect(await refused(officer, failing, 'takeOffice', { ...takeOffice, elected: true })).toContain('body.answers.elected')
   await take(officer, failing, 'takeOffice', takeOffice)
   const step = await stepIn(officer, running, 'takeOffice', takeOffice)
   await officer.call(takeStep, step)

@@ -63,7 +63,7 @@ export const ofJourneys: Partial<Consequences> = {
     await getFile(ctx, office, cadreId)
     return { apart: await accountsNear(ctx, office, [cadreId]) }
   },
-  async prints(ctx, services, whole, paper) {
+  async seen(ctx, services, whole, paper) {
     const cadreId = textOf(whole.life.answers['cadreId'])
     return (await look(ctx, services, await officeOf(ctx, whole), cadreId, 'ABROAD', { only: ['ABROAD'], paper })).watermark
   },

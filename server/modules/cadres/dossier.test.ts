@@ -110,7 +110,7 @@ test('a birthday that differs between two papers: the earliest is proposed, and 
   expect((await officer.call(getCadre, { params: file, query })).facts).toMatchObject([{ version: 2, answers: { bornOn: '1975-03-12' } }])
   expect(await waiting()).toBe(false)
   // Whoever writes another day over it has the head asked again.
-  await writeFact(officer, file, { kind: 'PARTICULARS', from: '2021-01-01', answers: { bornOn: '1977-03-12', ethnicity: '01' } })
+  await writeFact(head, file, { kind: 'PARTICULARS', from: '2021-01-01', answers: { bornOn: '1977-03-12', ethnicity: '01' } })
   expect(await waiting()).toBe(true)
 })
 

@@ -27,7 +27,7 @@ export { approvalForm } from './form/approval.ts'
 export type { ApprovalForm } from './form/content.ts'
 export { exported, look } from './look.ts'
 export { demoOffice } from './seed.ts'
-export { unitsOf } from './write.ts'
+export { unitsOf } from './units.ts'
 
 export const cadres: Module = {
   name: 'cadres',

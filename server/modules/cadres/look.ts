@@ -19,16 +19,15 @@ async function record(
 ) {
   const mark = Array.from({ length: 8 }, () => letters[randomInt(letters.length)]).join('')
   const { id: accountId, name } = ctx.account
-  await ctx.query(insert('cadres.look', { ...at(office), ...seen, id: randomUUID(), accountId, byName: name, mark }))
-  ctx.audit(
-    {
-      operation: seen.paper === null ? 'cadres.getCadre' : 'cadres.paper.exported',
-      county: office.county,
-      subjectId: seen.cadreId,
-      rows: 1,
-    },
-    { ...ctx.caller, purpose: purposes.words[seen.purpose].zh },
-  )
+  const by = { ...ctx.caller, purpose: purposes.words[seen.purpose].zh }
+  async function write(within: Context, paper: string | null) {
+    await within.query(insert('cadres.look', { ...at(office), ...seen, paper, id: randomUUID(), accountId, byName: name, mark }))
+    const operation = paper === null ? 'cadres.getCadre' : 'cadres.paper.exported'
+    within.audit({ operation, county: office.county, subjectId: seen.cadreId, rows: 1 }, by)
+  }
+  // A refusal may tell what the file says, though no paper is taken away.
+  ctx.evenIfRefused((again) => write(again, null))
+  await write(ctx, seen.paper)
   return `${name} ${clock.format(ctx.now)} ${mark}`
 }
 
@@ -50,7 +49,7 @@ export async function look(
   office: Node,
   cadreId: string,
   purpose: Purpose,
-  more: { only?: readonly Part[]; paper?: string } = {},
+  more: { only?: readonly Part[]; paper?: string | undefined } = {},
 ): Promise<z.output<typeof contract.CadreFile>> {
   const file = await getFile(ctx, office, cadreId)
   const opening = more.only === undefined && more.paper === undefined ? await findOpening(ctx, office, cadreId) : undefined

@@ -110,6 +110,40 @@ test('in an emergency one opens it alone, for half an hour, and not again until 
   await officer.call(cadres.openSealed, breaking(randomUUID()))
 })
 
+test('what a move is judged by is mended alone on its day; after that a head of the office agrees, and none above is asked', async () => {
+  const file = await fileOf('吴刚')
+  const sanction = { kind: 'SANCTION', from, answers: { sanction: 'DEMERIT', by: '县监委' } } as const
+  const [slip, stands, born] = [
+    await writeFact(officer, file, sanction),
+    await writeFact(officer, file, sanction),
+    await writeFact(officer, file, particulars),
+  ]
+  await writeFact(officer, file, { kind: 'OFFICE', from, answers: { title: '科员', level: 'STAFF' } })
+  await officer.call(cadres.strikeFact, { params: slip })
+  setClock(new Date(Date.now() + 86_400_000))
+  officer = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
+  head = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
+  const answering = (answers: object) => ({ ...particulars, answers: { ...particulars.answers, ...answers } })
+  await officer.call(cadres.putFact, { params: born, body: { ...answering({ health: '健康' }), version: 1 } })
+  const anew = () => ({ ...file, factId: randomUUID() })
+  const refusals = [
+    await officer.refusal(cadres.strikeFact, { params: stands }),
+    await officer.refusal(cadres.putFact, { params: born, body: { ...answering({ bornOn: '1982-03-02' }), version: 2 } }),
+    await officer.refusal(cadres.putFact, { params: anew(), body: answering({ bornOn: '1983-03-02' }) }),
+    await officer.refusal(cadres.putFact, {
+      params: anew(),
+      body: { kind: 'OFFICE', from, answers: { title: '局长', level: 'TOWNSHIP_CHIEF' } },
+    }),
+  ]
+  expect(refusals.map(({ code }) => code)).toEqual(Array.from({ length: 4 }, () => 'AGREEMENT_NEEDED'))
+  const above = await home.signIn('PERSONNEL_HEAD', '省委')
+  expect(JSON.stringify(await above.call(listAgreements, {}))).not.toContain('吴刚')
+  const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('记过'))
+  expect(wish?.about.zh).toBe('改动吴刚的档案：处分 2020-01-01– 记过 县监委 → （无）')
+  await head.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } })
+  expect((await read(officer, file)).facts.map(({ kind }) => kind).toSorted()).toEqual(['OFFICE', 'PARTICULARS'])
+})
+
 test('to write the head into a file as kin hides no look from them', async () => {
   const file = await fileOf('钱进')
   await writeFact(officer, file, { kind: 'KIN', from, answers: { relation: '表姐', name: '罗文英' } })

@@ -5,17 +5,18 @@ import { factForms } from '#procedures/intranet'
 import { putFile } from './file.ts'
 import { listLooks, look } from './look.ts'
 import { endOpening, listOpenings, openSealed } from './sealed.ts'
-import { putFact, putPosition, putUnit, strikeFact, unitsOf } from './write.ts'
+import { putPosition, putUnit, unitsOf } from './units.ts'
+import { putFact, strikeFact } from './write.ts'
 
 export const routes = (services: Services): Handled[] => [
   handle(contract.getFactForms, () => Promise.resolve(factForms as ReturnsOf<typeof contract.getFactForms>)),
   handle(contract.putCadre, (ctx, { node, params, body }) => putFile(ctx, node, params.cadreId, body)),
   handle(contract.getCadre, (ctx, { node, params, query }) => look(ctx, services, node, params.cadreId, query.purpose)),
   handle(contract.putFact, (ctx, call) => putFact(ctx, services, call)),
-  handle(contract.strikeFact, (ctx, call) => done(strikeFact(ctx, call))),
+  handle(contract.strikeFact, (ctx, call) => done(strikeFact(ctx, services, call))),
   handle(contract.listUnits, (ctx, { node }) => unitsOf(ctx, node)),
-  handle(contract.putUnit, (ctx, call) => done(putUnit(ctx, call))),
-  handle(contract.putPosition, (ctx, call) => done(putPosition(ctx, call))),
+  handle(contract.putUnit, (ctx, call) => done(putUnit(ctx, services, call))),
+  handle(contract.putPosition, (ctx, call) => done(putPosition(ctx, services, call))),
   handle(contract.openSealed, (ctx, call) => done(openSealed(ctx, services, call))),
   handle(contract.endOpening, (ctx, { node, params }) => done(endOpening(ctx, node, params.openingId))),
   handle(contract.listOpenings, (ctx, { node, query }) => listOpenings(ctx, node, query)),

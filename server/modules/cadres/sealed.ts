@@ -9,7 +9,6 @@ import {
   type Context,
   insert,
   keyOfMoment,
-  mustAgree,
   type Node,
   pageOf,
   sentAgain,
@@ -18,7 +17,8 @@ import {
   type TasksOf,
 } from '#platform'
 import { dayOf } from '#rules'
-import { accountsNear, at, getFile, isOwn } from './file.ts'
+import { askHead } from './agree.ts'
+import { at, getFile, isOwn } from './file.ts'
 
 /** How long it stays open. */
 const minutes = { AGREED: 24 * 60, EMERGENCY: 30 }
@@ -37,16 +37,13 @@ export async function openSealed(
     select cadre_id, account_id, kind, reason from cadres.opening where county = ${node.county} and id = ${id}`)
   if (sentAgain(before, { cadreId, accountId }, body) !== undefined) return
   if (body.kind === 'AGREED') {
-    await mustAgree(ctx, services, {
+    await askHead(ctx, services, node, [cadreId], {
       operation: contract.openSealed,
-      needs: 'agree:opening',
-      node,
       about: {
         zh: `开启${file.name}档案的密封部分一天：${body.reason}`,
         en: `Open the sealed part of the file of ${file.name} for a day: ${body.reason}`,
       },
       asked: { params, body },
-      concerns: await accountsNear(ctx, node, [cadreId]),
       matter: [cadreId],
     })
   } else if (await ctx.find(sql`select from cadres.opening where account_id = ${accountId} and kind = 'EMERGENCY' and noted_by is null`)) {

@@ -25,8 +25,8 @@ export interface Consequences {
   brings(ctx: Context, whole: Whole, step: string, said: Answers, services: Services): Promise<Answers>
   /** After steps were written down. @param added those that are new; none when the case has just been opened */
   moved(ctx: Context, services: Services, whole: Whole, added: readonly EntryRow[]): Promise<void>
-  /** A paper of the case is taken away. @returns what stands at the foot of each page, by which this copy is known */
-  prints?(ctx: Context, services: Services, whole: Whole, title: string): Promise<string>
+  /** An office reads the case, or takes its paper of this title away. @returns what stands at the foot of each page, by which this copy is known */
+  seen?(ctx: Context, services: Services, whole: Whole, paper?: string): Promise<string>
   erased(ctx: Context, whole: Pick<Whole, 'county' | 'id'>): Promise<void>
 }
 

@@ -14,8 +14,8 @@ import { itsKind } from './measures.ts'
 import { isUnused, leasedAt, secretOf } from './numbers.ts'
 import { definedIn, formOf, open, openedBefore } from './open.ts'
 import { casesOfPerson } from './others.ts'
-import { letLook, readAt, readShown } from './take.ts'
-import { readWhole, type Whole } from './whole.ts'
+import { letLook, readAt } from './take.ts'
+import { readShown, readWhole, type Whole } from './whole.ts'
 
 type Keys = Pick<Services, 'secrets'>
 type Opening = BodyOf<typeof openCase>

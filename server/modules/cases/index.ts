@@ -42,8 +42,8 @@ export { drawNumber } from './numbers.ts'
 export { newKey, openAnswers, sealAnswers } from './answers.ts'
 export { committeeOf, transfersMembers } from './receivers.ts'
 export { present } from './present.ts'
-export { asReadBy, isAccused, letLook, readAt, readShown, stopLooking, take } from './take.ts'
-export { type EntryRow, readWhole, type Whole } from './whole.ts'
+export { asReadBy, isAccused, letLook, readAt, stopLooking, take } from './take.ts'
+export { type EntryRow, readShown, readWhole, type Whole } from './whole.ts'
 
 export const cases: Module = {
   name: 'cases',

@@ -10,12 +10,13 @@ import { procedures, proceduresOf } from '#procedures/definitions'
 import { plainFormer } from '#procedures/services'
 import { addDays, dayOf } from '#rules'
 import { openKey } from './answers.ts'
+import { consequencesOf } from './consequences.ts'
 import { countedAs, isCounted, isCountedFor, isDepartment, itsKind, kindsOf } from './measures.ts'
 import { openKept, timeLines } from './packed.ts'
 import { timeOfDay } from './present.ts'
 import { findNamed, hadHand, hadHandWithin, withCase } from './search.ts'
-import { mayRead, memberOn } from './sides.ts'
-import { definitionOf, latest } from './whole.ts'
+import { isKeptFrom, mayRead, memberOn } from './sides.ts'
+import { definitionOf, latest, readShown } from './whole.ts'
 
 type Keys = Pick<Services, 'secrets'>
 type Row = ReturnsOf<typeof listMyCases>['items'][number]
@@ -113,6 +114,28 @@ export async function listedIn(
   )
 }
 
+/**
+ * Ids of those of these cases that the caller is kept from. Whoever is on such a list is among the hands of a turn, but so is whoever merely took a step:
+ * only the case itself tells them apart.
+ */
+export async function apartFrom(
+  ctx: Context,
+  services: Keys,
+  rows: readonly Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>[],
+): Promise<Set<string>> {
+  const apart = new Set<string>()
+  const guarded = rows.filter(({ procedure, version }) => definitionOf(procedure, version).apart !== undefined)
+  if (guarded.length === 0) return apart
+  const hands = await ctx.query(sql<{ caseId: string }>`
+    select case_id from cases.turn where county = any(${guarded.map(({ county }) => county)}::text[])
+      and case_id = any(${guarded.map(({ id }) => id)}::uuid[]) and ${ctx.account.id} = any(hands)`)
+  for (const row of guarded) {
+    const mayBe = consequencesOf(row.procedure)?.isApart !== undefined || hands.some(({ caseId }) => caseId === row.id)
+    if (mayBe && (await isKeptFrom(ctx, await readShown(ctx, services, row)))) apart.add(row.id)
+  }
+  return apart
+}
+
 /** SQL: does the turn `t` at this office wait for the caller, who may do that there and had no hand in it? */
 export const isFor = ({ account, post }: Context, node: Pick<Node, 'id'>, turn = 't'): RawBuilder<boolean> => {
   const [may, hands] = [sql`${sql.ref(`${turn}.may`)}`, sql`${sql.ref(`${turn}.hands`)}`]
@@ -165,8 +188,6 @@ export async function listOfOffice(
   const [day, id] = cursor === undefined ? [] : decode(cursor)
   const counts = q !== undefined || view === 'waiting' || view === 'all' ? undefined : countedAs(month ?? dayOf(ctx.now).slice(0, 7))[view]
   const kinds = proceduresOf(ctx.post.role)
-  // Kinds that some people at the office are kept from: they are among the hands of its turns.
-  const withApart = kinds.filter((defined) => defined.apart !== undefined).map(({ code }) => code)
   const seesNumbers = holds(ctx.post.role, 'read:overview') || (counts !== undefined && holds(ctx.post.role, 'handle:case'))
   const filters = sql.join(
     [
@@ -180,8 +201,6 @@ export async function listOfOffice(
         ? []
         : [sql`(k.received_by = ${node.id} or k.procedure <> all(${kinds.filter(isOfOrganisation).map(({ code }) => code)}::text[]))`]),
       sql`(k.procedure <> all(${voluntary}::text[]) or (k.closed_on is null and k.received_by = ${ctx.post.node.id}))`,
-      sql`(k.procedure <> all(${withApart}::text[]) or not exists (
-        select from cases.turn h where h.county = k.county and h.case_id = k.id and ${ctx.account.id} = any(h.hands)))`,
       // Agencies stand below the organisation at the top, which does not therefore find their cases.
       ...(q === undefined || isAgency(node)
         ? []
@@ -226,11 +245,12 @@ export async function listOfOffice(
   const acts = holds(ctx.post.role, 'take:case', ctx.post.node.id === node.id)
   const speaks: Speaks = (_side, member, receivedBy) => acts && member !== undefined && receivedBy === node.id
   const items = await presented(ctx, services, here, speaks, q === undefined && view === 'waiting')
+  const apart = await apartFrom(ctx, services, here)
   return {
     items: here.flatMap(({ receivedBy: first, procedure: code, version }, i) => {
       const receivedBy = isDepartment(node) ? node.id : first
       const [row] = items.slice(i, i + 1)
-      if (row === undefined) return []
+      if (row === undefined || apart.has(row.id)) return []
       const reads = counts === undefined || mayRead(ctx, definitionOf(code, version), { id: receivedBy })
       return [{ ...row, receivedBy, ...(!reads && { name: '', said: {} }) }]
     }),

@@ -27,6 +27,7 @@ import { findSelf } from '#members'
 import { ownPerson, personAtCounter, sayIdentity } from '#persons'
 import { type Answers, filesIn, given, isOffice, isOfOrganisation, list, peopleIn } from '#procedures'
 import { findProcedure, proceduresIn } from '#procedures/definitions'
+import { consequencesOf } from './consequences.ts'
 import { findBySlip, numberMeant, readMeant, receive, refuseSame, steppedAt } from './counter.ts'
 import { eraseCase } from './erase.ts'
 import { guide, rowOf } from './guide.ts'
@@ -89,8 +90,10 @@ export function routes(services: Services): Handled[] {
     answer.kept(await services.files.openHeld(ctx, fileId), file.name)
   }
 
-  const ofOffice = (ctx: Context, operation: Operation, whole: Whole) =>
+  async function ofOffice(ctx: Context, operation: Operation, whole: Whole) {
     ctx.audit({ operation: operation.id, county: whole.county, subjectId: whole.applicantId ?? filedAbout(whole) ?? null, rows: 1 })
+    await consequencesOf(whole.procedure)?.seen?.(ctx, services, whole)
+  }
 
   return [
     handle(listProcedures, () => Promise.resolve({ items: (offered ??= offeredIn(services.zone)) })),
@@ -128,7 +131,7 @@ export function routes(services: Services): Handled[] {
     }),
     handle(getCaseFile, async (ctx, { node, params, answer }) => {
       const { whole, reader } = await readAt(ctx, services, node, params.caseId)
-      ofOffice(ctx, contract.getCase, whole)
+      await ofOffice(ctx, contract.getCase, whole)
       await give(ctx, answer, toldTo(whole, reader), params.fileId)
     }),
     handle(contract.moveMyCase, (ctx, { params, body }) =>
@@ -169,13 +172,13 @@ export function routes(services: Services): Handled[] {
     }),
     handle(contract.getCase, async (ctx, { node, params }) => {
       const { whole, reader } = await readMeant(ctx, services, node, params.caseId)
-      ofOffice(ctx, contract.getCase, whole)
+      await ofOffice(ctx, contract.getCase, whole)
       return present(ctx, whole, reader)
     }),
     handle(contract.revealCase, async (ctx, { node, params }) => {
       const { whole } = await readAt(ctx, services, node, params.caseId)
       if (filedAbout(whole) !== undefined && !holds(ctx.post.role, 'reveal:member')) throw new DomainError('NOT_ALLOWED')
-      ofOffice(ctx, contract.revealCase, whole)
+      await ofOffice(ctx, contract.revealCase, whole)
       return { answers: withoutApart(whole, latest(whole.defined, whole.rows)) }
     }),
     handle(contract.eraseCase, async (ctx, { node, params }) => {

@@ -4,6 +4,7 @@ import { holds, isAgency } from '#contract/roles'
 import { whoElse } from '#organisations'
 import type { Caller, Context, Hands, Node } from '#platform'
 import { type Answers, type Carried, isMember, isOffice, list, type Member, permissionOf, type Procedure, waysOf } from '#procedures'
+import { consequencesOf } from './consequences.ts'
 import type { Whole } from './whole.ts'
 
 type Defined = Procedure<Carried>
@@ -115,12 +116,16 @@ export const isDecision = ({ states, steps }: Defined, step: string): boolean =>
 }
 
 /** Accounts that the module of a case keeps out of it, since the opening or a later step. */
-export const keptApart = ({ defined, rows }: Pick<Whole, 'defined' | 'rows'>): readonly string[] =>
+const keptApart = ({ defined, rows }: Pick<Whole, 'defined' | 'rows'>): readonly string[] =>
   rows.flatMap(({ answers }) => (answers[defined.apart ?? ''] as string[] | undefined) ?? [])
 
 /** The member whose personal file it is. */
 export const filedAbout = ({ defined, rows }: Pick<Whole, 'defined' | 'rows'>): string | undefined =>
   [rows[0]?.answers[defined.fileOf ?? '']].find(isMember)?.memberId
+
+/** Is the caller kept from the case: by its list, or by what its module knows today? */
+export const isKeptFrom = async (ctx: Context, whole: Whole): Promise<boolean> =>
+  keptApart(whole).includes(ctx.account.id) || ((await consequencesOf(whole.procedure)?.isApart?.(ctx, whole)) ?? false)
 
 /** Whose own it is: whoever asked for it or is kept apart, and where it is decided whom the case names. */
 export const ownersOf = ({ defined, rows, applicantId }: Pick<Whole, 'defined' | 'rows' | 'applicantId'>, decides: boolean): string[] =>

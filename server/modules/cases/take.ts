@@ -12,7 +12,7 @@ import { move } from './move.ts'
 import { refuse, refuseAmiss, refuseAwayFromCounter } from './refuse.ts'
 import { refuseSecond, refuseStrangers } from './open.ts'
 import { refuseUnlisted } from './shown.ts'
-import { asOffice, filedAbout, keptApart, mayRead, namesAnybody, type Reader } from './sides.ts'
+import { asOffice, filedAbout, isKeptFrom, mayRead, namesAnybody, type Reader } from './sides.ts'
 import { readWhole, type Whole } from './whole.ts'
 
 type Keys = Pick<Services, 'secrets'>
@@ -33,16 +33,11 @@ export async function readAt(
   if (turn === undefined) throw new DomainError('NOT_FOUND')
   const whole = await readWhole(ctx, services, sql`k.county = ${turn.county} and k.id = ${caseId}`, lock)
   if (isAccused(whole, ctx.account.name) || !mayRead(ctx, whole.defined, node)) throw new DomainError('NOT_FOUND')
-  if (keptApart(whole).includes(ctx.account.id) || filedAbout(whole) === ctx.account.subjectId) throw new DomainError('NOT_FOUND')
-  if (await consequencesOf(whole.procedure)?.isApart?.(ctx, whole)) throw new DomainError('NOT_FOUND')
+  if (filedAbout(whole) === ctx.account.subjectId || (await isKeptFrom(ctx, whole))) throw new DomainError('NOT_FOUND')
   const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))
   const reader = asOffice(ctx, whole, node, raised, turn.counters)
   return { whole: asReadBy(whole, reader, ctx.account.name), reader }
 }
-
-/** A case whatever the caller's walls: one that was just shown to them, or one that only the platform looks into. */
-export const readShown = (ctx: Context, services: Keys, { county, id }: Pick<Whole, 'county' | 'id'>): Promise<Whole> =>
-  ctx.as({ ...ctx.caller, record: id }, (part) => readWhole(part, services, sql`k.county = ${county} and k.id = ${id}`))
 
 /** However somebody comes to a sealed case: if it names them, they read it only once a colleague has cleared it. */
 export function isAccused({ defined, rows: [opening, ...later] }: Whole, name: string): boolean {

@@ -5,7 +5,7 @@ import { type Answers, type Carried, isAgreed, isChosen, list, type Procedure, s
 import { procedures } from '#procedures/definitions'
 import { dayInWords, dayOf, isDay, type Sentence } from '#rules'
 import { lateIn, stillWaitedFor } from './late.ts'
-import { isFor, listedIn } from './list.ts'
+import { apartFrom, isFor, listedIn } from './list.ts'
 import { owedBy } from './owed.ts'
 import { timeOfDay } from './present.ts'
 import { definitionOf } from './whole.ts'
@@ -43,7 +43,14 @@ export async function tasksOf(ctx: Context, keys: Parameters<TasksOf>[1]): Promi
   const { post } = ctx.caller
   if (post === null) return ownTasks(ctx)
   if (!holds(post.role, 'take:case', true)) return []
-  const lines = (await Promise.all([waitingAt(ctx), followedAt(ctx)])).flat()
+  const all = (await Promise.all([waitingAt(ctx), followedAt(ctx)])).flat()
+  // A line of many names nobody.
+  const apart = await apartFrom(
+    ctx,
+    keys,
+    all.filter(({ count }) => count === 1),
+  )
+  const lines = all.filter(({ id }) => !apart.has(id))
   const said = await listedIn(
     ctx,
     keys,

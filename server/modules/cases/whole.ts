@@ -165,3 +165,10 @@ export const lifeOf = (defined: Procedure<Carried>, rows: readonly EntryRow[], c
   answers: latest(defined, rows),
   at: county,
 })
+
+/** A case whatever the caller's walls: one that was just shown to them, or one that only the platform looks into. */
+export const readShown = (
+  ctx: Context,
+  services: Pick<Services, 'secrets'>,
+  { county, id }: Pick<Whole, 'county' | 'id'>,
+): Promise<Whole> => ctx.as({ ...ctx.caller, record: id }, (part) => readWhole(part, services, sql`k.county = ${county} and k.id = ${id}`))

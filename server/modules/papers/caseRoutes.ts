@@ -38,7 +38,7 @@ export function caseRoutes(services: Services): Handled[] {
     }
     const item = await itemOf(ctx, caller, guide)
     const [follows, title = '收件回执'] = [consequences.get(guide.code), shown.entries.find(({ id }) => id === entryId)?.paper?.zh]
-    const mark = await follows?.prints?.(ctx, services, await readShown(ctx, services, shown), title)
+    const mark = await follows?.seen?.(ctx, services, await readShown(ctx, services, shown), title)
     if (item === undefined)
       return transferPaper(shown, entryId, guide, ctx.now) ?? (() => writeCasePaper(shown, entryId, guide, ctx.now, mark))
     const whole = await readShown(ctx, services, shown)

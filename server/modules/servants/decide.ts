@@ -34,7 +34,7 @@ const filesIn = (answers: Answers): string[] =>
 /** What a case tells of a file is a look at it, and its paper an export. @returns the watermark */
 async function recorded(ctx: Context, services: Services, office: Node, answers: Answers, paper?: string): Promise<string> {
   if (answers['person'] === undefined) return exported(ctx, office, 'GRADE', ['CONDUCT'], paper ?? null)
-  const more = { only: ['BASIC', 'CAREER', 'CONDUCT'] as const, ...(paper !== undefined && { paper }) }
+  const more = { only: ['BASIC', 'CAREER', 'CONDUCT'] as const, paper }
   return (await look(ctx, services, office, idIn(answers, 'person'), 'GRADE', more)).watermark
 }
 
@@ -48,13 +48,14 @@ async function officeOf(ctx: Context, organisationId: string | null): Promise<No
 export const judgedBy = (judge: Judge): Partial<Consequences> => ({
   async opens(ctx, services, { organisation }, answers) {
     if (organisation === null) throw new DomainError('NOT_FOUND')
+    // First, since a refusal tells of the file too.
+    await recorded(ctx, services, organisation, answers)
     const { about, brought } = await judge(ctx, organisation, answers)
     for (const id of about) await getFile(ctx, organisation, id)
-    await recorded(ctx, services, organisation, answers)
     return { ...brought, apart: await accountsNear(ctx, organisation, about) }
   },
   isApart: (ctx, { county, life }) => isNearAny(ctx, county, filesIn(life.answers)),
-  prints: async (ctx, services, { organisationId, life }, paper) =>
+  seen: async (ctx, services, { organisationId, life }, paper) =>
     recorded(ctx, services, await officeOf(ctx, organisationId), life.answers, paper),
   async moved(ctx, _services, { organisationId, life }, added) {
     if (added.length === 0 || stateOf(life) !== 'APPROVED') return

@@ -199,7 +199,7 @@ test('a case is a look at the file, and its paper an export', async () => {
   const { entries } = await officer.call(cases.getCase, { params: { ...params, caseId } })
   await officer.call(getCasePaper, { params: { ...params, caseId, entryId: entries[0]?.id ?? '' } })
   const { items } = await head.call(listFileLooks, { params, query: { q: '唐静' } })
-  expect(items.map((look) => look.paper ?? '').toSorted()).toEqual(['', '收件回执'])
+  expect([...new Set(items.map((look) => look.paper ?? ''))].toSorted()).toEqual(['', '收件回执'])
 })
 
 test('an officer does not write over what was decided by adding a fact beside it', async () => {
