@@ -106,6 +106,7 @@ export const acts: Record<string, { zh: string; en: string }> = {
   'exchange.package.made': { zh: '制作交换包', en: 'Make a package' },
   'exchange.package.approved': { zh: '批准交换包', en: 'Approve a package' },
   'exchange.package.unpacked': { zh: '退回交换包', en: 'Unpack a package' },
+  'exchange.item.restored': { zh: '让扣下的内容重新等候打包', en: 'Let what was kept back wait again' },
   'exchange.file.imported': { zh: '导入交换文件', en: 'Import a file of the other zone' },
   'exchange.code.typed': { zh: '输入回执码', en: 'Type the code of a receipt' },
   'exchange.getSummary': { zh: '查看交换包的内容清单', en: 'Read the summary of a package' },

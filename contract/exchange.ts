@@ -74,6 +74,8 @@ export const getExchange = operation({
     /** A card that waits for a second person. */
     offered: z.object({ by: z.string(), isMine: z.boolean() }).nullable(),
     waiting: z.array(Count),
+    /** What somebody did not let leave. */
+    keptBack: z.array(z.object({ stream: z.string(), key: z.string(), words: Sentence, line: z.string(), by: z.string() })),
     /** All that are not known to have arrived, and the latest of the others. */
     packages: z.array(Package),
     /** The newest that has arrived, those missing before it, and the eight characters that say up to which all are here. */
@@ -158,10 +160,21 @@ export const unpackPackage = operation({
   summary: { zh: '退回未批准的包和它后面的包', en: 'Unpack a package that is not approved, and those after it' },
   access: approve,
   params,
-  /** What is kept back does not go until it is sent anew; the rest waits again. */
+  /** What is kept back does not go until it is sent anew or put back; the rest waits again. */
   body: z.strictObject({ keptBack: z.array(Which).max(200) }),
   returns: Done,
   fails: ['NOT_AT_TOP', 'WRONG_STATE'],
+})
+
+export const putBack = operation({
+  id: 'exchange.putBack',
+  method: 'POST',
+  path: '/exchange/waiting',
+  summary: { zh: '让扣下的内容重新等候打包', en: 'Let what was kept back wait again' },
+  access: carry,
+  body: Which,
+  returns: Done,
+  fails: ['NOT_AT_TOP'],
 })
 
 export const getPackageFile = operation({

@@ -110,6 +110,12 @@ describe('the tree and the roster', () => {
       await expect.soft(arriving('省委', lie)).rejects.toMatchObject({ code: 'REFUSED' })
     for (const path of [county.path.slice(top.path.length), `${top.path}other/`])
       await expect.soft(arriving('乙县委', { path })).rejects.toMatchObject({ code: 'REFUSED' })
+    // With a post at it, it comes under nobody else.
+    await inner.signIn('PERSONNEL_HEAD', county)
+    const { id, path } = outer.node('甲县委')
+    await expect(arriving('乙县委', { parentId: id, path: `${path}${county.path.slice(top.path.length)}` })).rejects.toMatchObject({
+      code: 'REFUSED',
+    })
     // Its superior is still on the way.
     expect(isAtTop({ ...county, parentId: null })).toBe(false)
   })

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import * as op from '#contract/exchange'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
-import { cannot, doPortion, insert, newKey, newKeys, Secrets } from '#platform'
+import { cannot, doPortion, insert, newKey, newKeys, Secrets, sql } from '#platform'
 import { approved, carry, download, enterAll, officersOf, pair } from '../../test/exchange.ts'
 import { describeFile } from './describe.ts'
 import { cardOf, digestOf, fingerprintOf, type Letter, open, seal, writeCard } from './envelope.ts'
@@ -154,8 +154,12 @@ test('what got into the outbox past `send` is dropped at packing, and the rest i
   const { parts } = await there.approver.call(op.getSummary, { params })
   expect(parts.flatMap(({ items }) => items)).toMatchObject([{ key, whole: '{"title":"x"}' }])
   await there.approver.call(op.unpackPackage, { params, body: { keptBack: [{ stream: 'notice', key }] } })
-  const { waiting, journal } = await there.maker.call(op.getExchange)
-  expect([waiting, journal[0]?.code]).toEqual([[], 'NOT_RELEASED'])
+  const { waiting, journal, keptBack } = await there.maker.call(op.getExchange)
+  expect([waiting, journal[0]?.code, keptBack]).toMatchObject([[], 'NOT_RELEASED', [{ key }]])
+  // Nobody makes it vanish alone: the other officer sees it, and lets it wait again.
+  await there.maker.call(op.putBack, { body: { stream: 'notice', key } })
+  expect(await there.maker.call(op.getExchange)).toMatchObject({ waiting: [{ count: 1 }], keptBack: [] })
+  await inner.inside((ctx) => ctx.query(sql`delete from exchange.outgoing`))
 })
 
 test('each step is on 今天 of whoever can take it', async () => {
@@ -169,6 +173,10 @@ test('each step is on 今天 of whoever can take it', async () => {
   expect(await today()).toEqual([['exchange.carry'], ['exchange.carry']])
   const late = await download(outer, here.maker, params.packageId)
   expect(await today()).toEqual([[], []])
+  await outer.inside((ctx) =>
+    ctx.query(sql`update exchange.package set made_at = made_at - interval '7 days' where id = ${params.packageId}`),
+  )
+  expect(await tasksOf(here.maker)).toEqual(['exchange.silent'])
   await bring(await disc('f', 'y'))
   expect(await tasksOf(there.maker)).toEqual(['exchange.missing'])
   await bring(late)

@@ -19,6 +19,9 @@ type Which = Pick<Item, 'stream' | 'key'>
 export const isAmong = (items: readonly Which[]) =>
   sql`(stream, key) in (select * from unnest(${items.map(({ stream }) => stream)}::text[], ${items.map(({ key }) => key)}::text[]))`
 
+/** SQL: does this row of `exchange.outgoing` go into the next package? */
+export const waits = sql`package_id is null and kept_by is null`
+
 export const listSent = (ctx: Context) =>
   ctx.query(sql<Mark & { code: string; hasLeft: boolean }>`
     select number, stamp, previous, code, has_left from exchange.package where approved_by_name is not null order by number`)
@@ -34,7 +37,7 @@ async function pack(ctx: Context, { zone, secrets }: Services, node: Node, id: s
   // Sizes are added up before any value is fetched. Locked, so that a newer value waits again instead of counting as packed.
   const rows = await ctx.query(sql<Which & { valueSealed: Buffer }>`
     with first as (
-      select stream, key, turn, octet_length(value_sealed) as size from exchange.outgoing where package_id is null
+      select stream, key, turn, octet_length(value_sealed) as size from exchange.outgoing where ${waits}
       order by turn limit ${mostItems[zone]} for update),
     summed as (select stream, key, turn, sum(size) over (order by turn) - size as before from first)
     select stream, key, o.value_sealed from summed s join exchange.outgoing o using (stream, key) where s.before < ${portionBytes} order by s.turn
@@ -67,7 +70,7 @@ async function pack(ctx: Context, { zone, secrets }: Services, node: Node, id: s
 
 export async function make(ctx: Context, services: Services, node: Node, id: string): Promise<{ more: boolean }> {
   await pack(ctx, services, node, id)
-  return ctx.get(sql<{ more: boolean }>`select exists (select from exchange.outgoing where package_id is null) as more`)
+  return ctx.get(sql<{ more: boolean }>`select exists (select from exchange.outgoing where ${waits}) as more`)
 }
 
 export async function summarise(ctx: Context, { zone, secrets }: Services, node: Node, id: string) {
@@ -120,12 +123,18 @@ export async function unpack(ctx: Context, node: Node, id: string, keptBack: rea
   if (one === undefined) return
   if (one.by !== null) throw cannot('WRONG_STATE', '已批准的包不能退回。', 'A package that is approved cannot be unpacked.')
   const { length: rows } = await ctx.query(
-    sql`delete from exchange.outgoing where package_id = ${id} and ${isAmong(keptBack)} returning key`,
+    sql`update exchange.outgoing set kept_by = ${ctx.account.name} where package_id = ${id} and ${isAmong(keptBack)} returning key`,
   )
   await ctx.query(sql`
     with gone as (delete from exchange.package where number >= ${one.number} returning id)
     update exchange.outgoing set package_id = null where package_id in (select id from gone)`)
   ctx.happened('exchange.package.unpacked', node, id, { rows })
+}
+
+/** What was kept back waits again, and leaves when two people have packed and approved it. */
+export async function putBack(ctx: Context, node: Node, which: Which): Promise<void> {
+  if (await ctx.find(sql`update exchange.outgoing set kept_by = null where kept_by is not null and ${isAmong([which])} returning key`))
+    ctx.happened('exchange.item.restored', node, node.id)
 }
 
 export interface Written {

@@ -2,7 +2,7 @@ import * as contract from '#contract/exchange'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { type Call, cannot, type Context, done, handle, type Handled, type Services } from '#platform'
 import { retry, take, takeCode } from './arriving.ts'
-import { approve, make, summarise, unpack, writePackage, writeReceipt } from './leaving.ts'
+import { approve, make, putBack, summarise, unpack, writePackage, writeReceipt } from './leaving.ts'
 import { confirm, offer } from './link.ts'
 import { exchangeOf, isAtTop } from './standing.ts'
 
@@ -22,6 +22,7 @@ export const exchangeHandlers = (services: Services): Handled[] => [
   atTop(contract.getSummary, (ctx, { node, params }) => summarise(ctx, services, node, params.packageId)),
   atTop(contract.approvePackage, (ctx, { node, params, body }) => done(approve(ctx, services, node, params.packageId, body.digest))),
   atTop(contract.unpackPackage, (ctx, { node, params, body }) => done(unpack(ctx, node, params.packageId, body.keptBack))),
+  atTop(contract.putBack, (ctx, { node, body }) => done(putBack(ctx, node, body))),
   atTop(contract.getPackageFile, async (ctx, { node, params, answer }) => {
     const { name, bytes } = await writePackage(ctx, services, params.packageId)
     ctx.audit({ operation: 'exchange.getPackageFile', county: node.county, subjectId: params.packageId, rows: 1 })

@@ -4,7 +4,9 @@ import type { ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import { superiorPaths } from '#organisations'
 import { type Context, type Node, type Sentence, type Services, sql, type Task, type TasksOf } from '#platform'
+import { dayOf, daysFrom } from '#rules'
 import { cardOf, fingerprintOf, writeCard } from './envelope.ts'
+import { waits } from './leaving.ts'
 import { countRefused, findLink, hasOffered, isMine, listHeld } from './link.ts'
 import { fateOf, type Finding, type Known, type Mark, standingOf } from './protocol.ts'
 import { sentenceOf } from './sentences.ts'
@@ -34,7 +36,9 @@ export async function exchangeOf(ctx: Context, { zone, secrets }: Services): Pro
   const card = cardOf(zone, secrets)
   const { newest, missing, whole } = standingOf(await listHeld(ctx))
   const waiting = await ctx.query(sql<{ stream: string; count: number }>`
-    select stream, count(*)::int as count from exchange.outgoing where package_id is null group by stream order by stream`)
+    select stream, count(*)::int as count from exchange.outgoing where ${waits} group by stream order by stream`)
+  const kept = await ctx.query(sql<{ stream: string; key: string; valueSealed: Buffer; by: string }>`
+    select stream, key, value_sealed, kept_by as by from exchange.outgoing where kept_by is not null order by turn limit 200`)
   const refused = await ctx.query(sql<{ stream: string; key: string; valueSealed: Buffer; refusal: Sentence }>`
     select stream, key, value_sealed, refusal from exchange.incoming where refusal is not null order by stamp, place limit 20`)
   const journal = await ctx.query(sql<Finding & { id: number; at: string }>`
@@ -46,6 +50,11 @@ export async function exchangeOf(ctx: Context, { zone, secrets }: Services): Pro
     pairedWith: link?.peer ? fingerprintOf(link.peer) : null,
     offered: link?.offered ? { by: link.offeredByName ?? '', isMine: await hasOffered(ctx) } : null,
     waiting: waiting.map(({ stream, count }) => ({ words: wordsOf(stream), count })),
+    keptBack: kept.map(({ valueSealed, ...one }) => ({
+      ...one,
+      words: wordsOf(one.stream),
+      line: lineOf(one.stream, JSON.parse(secrets.open(valueSealed))) ?? '',
+    })),
     packages: await listPackages(ctx, link),
     newest,
     missing,
@@ -68,6 +77,7 @@ const todo = {
   pair: ['核对对方的指纹，完成配对', 'Compare the fingerprint of the other zone', '去核对', 'Compare'],
   approve: ['# 个交换包等您审批', 'Packages to approve: #', '去审批', 'Read'],
   carry: ['# 个交换包等着带到对方', 'Packages to carry across: #', '去下载', 'Download'],
+  silent: ['# 个交换包发出一周还没有回执', 'Packages without a receipt after a week: #', '去核对', 'Check'],
   make: ['# 条内容等着打包', 'Items to pack: #', '去打包', 'Pack'],
   missing: ['缺对方的 # 个交换包', 'Packages of the other zone that are missing: #', '去取回执', 'Get a receipt'],
   refused: ['# 条收到的内容没有入库', 'Items that could not be entered: #', '去查看', 'Look'],
@@ -83,7 +93,9 @@ export const exchangeTasks: TasksOf = async (ctx) => {
     pair: Number(link.offered !== null && !(await hasOffered(ctx))),
     approve: packages.filter((one) => one.state === 'MADE' && !one.isMine).length,
     carry: packages.filter(({ state }) => state === 'APPROVED' || state === 'ASKED').length,
-    ...(await ctx.get(sql<{ make: number }>`select count(*)::int as make from exchange.outgoing where package_id is null`)),
+    // Nobody asks for the last package: the other zone does not know of it.
+    silent: packages.filter(({ state, madeAt }) => state === 'LEFT' && daysFrom(dayOf(new Date(madeAt)), dayOf(ctx.now)) >= 7).length,
+    ...(await ctx.get(sql<{ make: number }>`select count(*)::int as make from exchange.outgoing where ${waits}`)),
     missing: standingOf(await listHeld(ctx)).missing.length,
     refused: await countRefused(ctx),
   }

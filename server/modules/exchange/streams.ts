@@ -48,6 +48,12 @@ export async function send<T>(ctx: Context, { zone, secrets }: Services, stream:
     throw new Error(`${stream.name}, a field of it or its key is not on the list of released things`)
   if (Buffer.byteLength(text) > portionBytes) throw new DomainError('TOO_LARGE')
   await ctx.query(
-    put('exchange.outgoing', ['stream', 'key'], { stream: stream.name, key, valueSealed: secrets.seal(text), packageId: null }),
+    put('exchange.outgoing', ['stream', 'key'], {
+      stream: stream.name,
+      key,
+      valueSealed: secrets.seal(text),
+      packageId: null,
+      keptBy: null,
+    }),
   )
 }

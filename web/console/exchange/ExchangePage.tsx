@@ -60,6 +60,7 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
   })
   const file = useWork(async (packageId: string) => keepFile(await callForFile(exchange.getPackageFile, { params: { packageId } })))
   const code = useAction(exchange.typeCode)
+  const putBack = useAction(exchange.putBack)
   const waiting = now.waiting.map(({ words, count }) => t('exchange.count', { words: t(words), count })).join(' · ')
   return (
     <section>
@@ -90,11 +91,20 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
           )}
         </div>
       ))}
+      {now.keptBack.map(({ stream, key, words, line, by }) => (
+        <div className="exchange-row" key={stream + key}>
+          <Mark tone="late">{t('exchange.keptBy', { by })}</Mark>
+          <span className="quiet">
+            {t(words)} {line}
+          </span>
+          <Button onClick={() => quietly(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
+        </div>
+      ))}
       {now.refusedThere > 0 && <Mark tone="bad">{t('exchange.refusedThere', { count: now.refusedThere })}</Mark>}
       {now.packages.some(({ state }) => state === 'LEFT') && (
         <Typed label={t('exchange.typed')} onTyped={(text) => code.run({ body: { code: text } })} />
       )}
-      <Refusal problem={make.problem ?? file.problem ?? code.problem} />
+      <Refusal problem={make.problem ?? file.problem ?? code.problem ?? putBack.problem} />
     </section>
   )
 }
