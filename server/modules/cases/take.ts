@@ -7,7 +7,6 @@ import { type Context, DomainError, hashOf, idOf, type Node, type Services, sql 
 import { type Answers, given, list, peopleIn, refusalOf } from '#procedures'
 import { dayOf } from '#rules'
 import { refuseFull } from './chosen.ts'
-import { consequencesOf } from './consequences.ts'
 import { move } from './move.ts'
 import { refuse, refuseAmiss, refuseAwayFromCounter } from './refuse.ts'
 import { refuseSecond, refuseStrangers } from './open.ts'
