@@ -255,12 +255,12 @@ const answersTo = (form: Form<unknown>, requiredKeys = Object.keys(form)): fc.Ar
 const someAnswersTo = (form: Form<unknown>) =>
   answersTo(
     form,
-    Object.keys(form).filter((key) => form[key]?.optional !== true),
+    Object.keys(form).filter((key) => form[key]?.optional !== true || (form[key].brought === true && form[key].type === 'day')),
   )
 
 test('the tree that phones run says what the CEL library says', () => {
   let compared = 0
-  for (const { forms, steps } of written) {
+  for (const { forms, steps } of ofBothZones) {
     const all: Form = Object.assign({}, ...Object.values(forms)) as Form
     const conditions = [
       ...Object.values(all).flatMap(({ when, must }) => [when, must?.hold]),
@@ -374,7 +374,11 @@ test('each of ten thousand lives ends, whoever falls silent', () => {
   // What is only kept stands as long as somebody likes.
   // Between them these three have all that an item can have. One thing in life ends when its items do.
   const items = ['old-age-allowance', 'residence-proof', 'food-stall-filing'].map((code) => `service.${code}`)
-  const handled = [...procedures.slice(0, written.length), ...items.flatMap((code) => findProcedure(code) ?? [])].filter(isHandled)
+  const handled = [
+    ...procedures.slice(0, written.length),
+    ...innerProcedures.map(compile),
+    ...items.flatMap((code) => findProcedure(code) ?? []),
+  ].filter(isHandled)
   for (const procedure of handled) {
     const { code, states } = procedure
     const forms = Object.fromEntries(Object.entries(procedure.forms).map(([name, form]) => [name, someAnswersTo(form)]))

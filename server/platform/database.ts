@@ -75,7 +75,8 @@ export function openPool(url: string, wall: Wall, size: number, statementTimeout
     pipeline: true,
     connectionTimeoutMillis: patience,
     idleTimeoutMillis: 60_000,
-    options: `-c statement_timeout=${statementTimeout} -c timezone=Asia/Shanghai -c idle_in_transaction_session_timeout=60000`,
+    // No JIT, as on the embedded server, on which everything was measured.
+    options: `-c jit=off -c statement_timeout=${statementTimeout} -c timezone=Asia/Shanghai -c idle_in_transaction_session_timeout=60000`,
     application_name: `yigongli-${wall}`,
   })
   // A connection that dies, idle or in use, is replaced by the pool and its queries fail; without listeners Node would stop the process.
