@@ -366,6 +366,7 @@ const rare = new Set([
   'senior-card REFUSED',
   'senior-card WITHDRAWN',
   'film RECALLED',
+  'cadre-appointment STOPPED',
   'talent COMPLETED',
   ...['ARCHIVED', 'REFUSED', 'DISQUALIFIED'].map((end) => `admission ${end}`),
 ])
