@@ -23,6 +23,12 @@ const grounds = {
   short: say('情况', 'Grounds'),
   type: 'text',
 } as const
+const avoids = {
+  words: say('该单位有亲属的，写明任什么岗位、怎样回避；没有不填', 'If kin serve in that unit: which post, and how are they kept apart?'),
+  short: say('回避安排', 'Kept apart from kin'),
+  type: 'text',
+  optional: true,
+} as const
 const brought = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'text', long: true, brought: true, optional: true })
 const apart = { words: say('回避', 'Kept apart'), type: 'own', brought: true, optional: true } as const
 const checked = brought('平台核对', 'What was checked')
@@ -86,6 +92,7 @@ const registration = procedure({
       },
       on,
       grade: { ...grade, optional: true, when: "answers.way != 'RECRUITED'" },
+      avoids,
       checked,
       apart,
     },
@@ -185,8 +192,8 @@ const change = procedure({
   code: 'servant-change',
   words: say('转任、调出、退休', 'Exchange, leaving, retirement'),
   about: say(
-    '转任到本级另一个机关，调出，退休，因不称职降低职级或辞退。编制和职数由平台核对。',
-    'To another unit of this office or away from it, into retirement, or down a grade or out after being found unfit. Establishment and quota are checked.',
+    '转任到本级另一个机关，调出，退休，因不称职降低职级或辞退。编制、职数和亲属由平台核对。',
+    'To another unit of this office or away from it, into retirement, or down a grade or out after being found unfit. Establishment, quota and kin are checked.',
   ),
   basis: 'CS-TIMES',
   source: say('《中华人民共和国公务员法》', 'The Civil Servant Law'),
@@ -207,6 +214,7 @@ const change = procedure({
         },
       },
       unit: { ...unit, words: say('转任到哪个单位？', 'To which unit?'), when: "answers.what == 'EXCHANGED'" },
+      avoids: { ...avoids, when: "answers.what == 'EXCHANGED'" },
       on,
       grounds,
       checked,

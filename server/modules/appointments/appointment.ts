@@ -115,6 +115,8 @@ const inspect: Brings = async (ctx, office, whole, said) => {
   const { answers } = whole.life
   refuseBefore(said, 'inspectedOn', answers['recommendedOn'], { zh: '民主推荐', en: 'the recommendation' })
   refuseStale(whole, said['inspectedOn'])
+  if (new Set(textOf(said['team']).match(/[^\s、，,；;。/]+/g)).size < 2)
+    throw wrong('INVALID', 'body.answers.team', '考察组至少两人，姓名之间用顿号隔开。', 'Name two at least, with commas between them.')
   return mayStandAside(await boardOf(ctx, office), idIn(answers, 'candidate'))
 }
 

@@ -300,3 +300,11 @@ test('from the motion to the end of probation, with a late disc and an objection
   await take(head, failing, 'dismiss', { assessed: '不胜任' })
   expect((await factsOf(unfit, 'OFFICE')).map(({ until }) => until)).toEqual(['2026-03-18', '2027-03-18'])
 })
+
+test('nobody inspects alone', async () => {
+  const { chief } = await plantBureau(officer, office, '气象局')
+  const running = await begin(officer, motion(await cadre('段云'), chief))
+  await take(officer, running, 'recommend', usual(today).recommend)
+  for (const team of ['陈思远', '陈思远、', '陈思远，陈思远'])
+    expect(await refused(officer, running, 'inspect', { ...usual(today).inspect, team })).toContain('body.answers.team')
+})

@@ -1,5 +1,5 @@
 /** An office's positions and people as the rules want them (rules/moves.ts). Nothing that is sealed is read here. */
-import { type Fact, factsOf, filesOf, isNear, unitsOf } from '#cadres'
+import { type Fact, factsOf, filesOf, isNear, kinAmong, unitsOf } from '#cadres'
 import { levels } from '#contract/personnel'
 import { type Context, type Node, sql } from '#platform'
 import { dayOf, type When } from '#rules'
@@ -62,14 +62,7 @@ export async function boardOf(ctx: Context, office: Node) {
   const of = (id: string, kind: Fact['kind']) => facts.get(`${id} ${kind}`) ?? []
   const now = (id: string, kind: Fact['kind']) => of(id, kind).filter(holdsOn(when.on))
   const particulars = (id: string) => of(id, 'PARTICULARS').at(-1)?.answers ?? {}
-  const byName = Map.groupBy(files, ({ name }) => name)
-  /** Whoever is only named is taken for the person of that name, unless their birthdays differ. */
-  const meant = ({ kinId, answers: { name, bornOn } }: Fact): string[] =>
-    kinId !== null
-      ? [kinId]
-      : (byName.get(textOf(name)) ?? []).flatMap(({ id }) =>
-          bornOn === undefined || (particulars(id)['bornOn'] ?? bornOn) === bornOn ? [id] : [],
-        )
+  const meant = kinAmong(files, (id) => particulars(id)['bornOn'])
   const holders = files.map(({ id, name }): Holder => ({
     id,
     name,

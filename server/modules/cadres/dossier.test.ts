@@ -1,7 +1,7 @@
 /** Finding files, their archive, the three ages and the form, through HTTP. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { getCadre, listFileLooks } from '#contract/cadres'
+import { getCadre, listFileLooks, putUnit } from '#contract/cadres'
 import * as dossier from '#contract/dossier'
 import { getFile } from '#contract/files'
 import type { QueryIn } from '#contract/operation'
@@ -82,6 +82,16 @@ test('what the archive lacks follows from the facts, and goes when the paper is 
   const foreign = { params: { ...(await fileOf('白亮')), paperId: randomUUID() }, body: paperBody({ factId }) }
   expect((await officer.refusal(dossier.putPaper, foreign)).fields).toMatchObject([{ path: 'body.factId' }])
   expect((await officer.refusal(dossier.getArchive, { params: file, query: { purpose: 'GRADE' } })).code).toBe('NOT_FOR_PURPOSE')
+})
+
+test('the form names the unit of a civil servant who holds a grade and no office', async () => {
+  const [file, unitId] = [await fileOf('封雪'), randomUUID()]
+  const body = { name: '甲县水务局', kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment: 5, areaCode: null } as const
+  await officer.call(putUnit, { params: { organisationId: file.organisationId, unitId }, body })
+  await writeFact(officer, file, { kind: 'REGISTRATION', from: '2020-03-01', unitId, answers: { way: 'EXCHANGED' } })
+  await writeFact(officer, file, { kind: 'GRADE', from: '2020-03-01', answers: { grade: 'CLERK_1' } })
+  const { text } = readPdf((await officer.call(dossier.getApprovalForm, { params: file, query: { ...query, format: 'pdf' } })) as Buffer)
+  expect(text).toMatch(/甲县水务局干部，一级科员.*2020.03--甲县水务局干部/s)
 })
 
 test('a birthday that differs between two papers: the earliest is proposed, and only the head decides, with a reason', async () => {

@@ -25,6 +25,7 @@ export {
 } from './file.ts'
 export { approvalForm } from './form/approval.ts'
 export type { ApprovalForm } from './form/content.ts'
+export { kinAmong } from './kin.ts'
 export { exported, look } from './look.ts'
 export { demoOffice } from './seed.ts'
 export { unitsOf } from './units.ts'

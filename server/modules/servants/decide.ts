@@ -4,9 +4,9 @@ import type { Consequences } from '#cases'
 import { findNode } from '#organisations'
 import { type Context, DomainError, inTurn, type Node, type Sentence, type Services, wrong } from '#platform'
 import { type Answers, type Chosen, dueAfter, stateOf, timeOf } from '#procedures'
-import { addDays, dated, dayOf } from '#rules'
+import { addDays, cite, dated, dayOf } from '#rules'
 import { type Grade, grades, roomFor } from '#rules/grades'
-import { leading, type Person, prospectFor, quotaAt, retirementFor, type Staff, staffOn, trialOf, unfitOf } from './people.ts'
+import { kinAt, leading, type Person, prospectFor, quotaAt, retirementFor, type Staff, staffOn, trialOf, unfitOf } from './people.ts'
 
 export interface Judged {
   /** Whose files it concerns. */
@@ -103,15 +103,33 @@ function mustHaveRoom(staff: Staff, unitId: string | null, now: Grade | null, to
   return sentence
 }
 
-/** Whoever comes into a unit needs a place in its establishment, and in its quota. */
-function mustFit(staff: Staff, answers: Answers, grade: Grade | null): Sentence {
+/** Kin may serve in one unit, though not in every post, and no post is named here: so the office says how they are kept apart, and the head reads it. */
+function mustAvoid(staff: Staff, person: Person, unit: { id: string; name: string }, answers: Answers): Sentence[] {
+  const names = kinAt(staff, person, unit.id).map(({ name }) => name)
+  if (names.length === 0) return []
+  const law = cite('CADRE-AVOID', staff)
+  const zh = `亲属${names.join('、')}在${unit.name}：双方不得直接隶属于同一领导或有直接上下级关系，一方任领导的，另一方不得从事组织、人事、纪检、监察、审计、财务工作（${law.zh}）`
+  const en = `Kin serve in ${unit.name}: ${names.join(', ')}. They must not be directly under one leader or one another, nor one lead where the other does personnel, discipline, audit or finance work (${law.en})`
+  if (answers['avoids'] !== undefined) return [{ zh, en }]
+  throw refusal('avoids', {
+    zh: `${zh}。请写明岗位怎样回避，或换一个单位；已经提交的，撤回重办。`,
+    en: `${en}. Say how their posts are kept apart, or choose another unit; if it is handed in already, withdraw it and begin anew.`,
+  })
+}
+
+/** Whoever comes into a unit needs a place in its establishment and in its quota, and keeps clear of kin. */
+function mustFit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): Sentence {
   const unit = staff.units.find(({ id }) => id === idIn(answers, 'unit'))
   if (unit === undefined || unit.kind === 'INSTITUTION')
     throw refusal('unit', { zh: '事业单位不登记公务员，请选一个机关。', en: 'An institution has no civil servants: choose an organ.' })
   const held = staff.servants.filter(({ unitId }) => unitId === unit.id).length
   const sum = { zh: `编制${unit.establishment}名，实有${held}人`, en: `The establishment is ${unit.establishment}, and ${held} are there` }
   if (held >= unit.establishment) throw refusal('unit', { zh: `${sum.zh}，没有空编。`, en: `${sum.en}: no place is free.` })
-  return together([sum, ...(grade === null ? [] : [mustHaveRoom(staff, unit.id, null, grade, 'unit')])])
+  return together([
+    sum,
+    ...(grade === null ? [] : [mustHaveRoom(staff, unit.id, null, grade, 'unit')]),
+    ...mustAvoid(staff, person, unit, answers),
+  ])
 }
 
 /** Nothing is dated back behind what it ends. */
@@ -130,7 +148,7 @@ const register: OfOne = (staff, person, answers) => {
   const grade = (answers['grade'] as Grade | undefined) ?? person.grade
   const isNew = grade !== null && grade !== person.grade
   return {
-    brought: { checked: mustFit(staff, answers, grade) },
+    brought: { checked: mustFit(staff, person, answers, grade) },
     ends: { facts: isNew ? [person.graded] : [], until: addDays(on, -1) },
     adds: [newRegistration(person, answers['way'], answers), ...(isNew ? [newGrade(person, grade, on, answers)] : [])],
   }
@@ -178,7 +196,7 @@ const exchange: OfOne = (staff, person, answers) => {
     throw refusal('unit', { zh: '已经在这个单位，请选另一个。', en: 'They are there already: choose another unit.' })
   const facts = [person.registration, ...person.offices]
   return {
-    brought: { checked: mustFit(staff, answers, person.grade) },
+    brought: { checked: mustFit(staff, person, answers, person.grade) },
     ends: { facts, until: addDays(mustFollow(answers, facts), -1) },
     adds: [newRegistration(person, 'EXCHANGED', answers)],
   }

@@ -1,5 +1,5 @@
 /** The people of an office as their facts have them on one day, and what the rules make of them. */
-import { type Cadre, type Fact, factsOf, filesOf, unitsOf } from '#cadres'
+import { type Cadre, type Fact, factsOf, filesOf, kinAmong, unitsOf } from '#cadres'
 import { type Context, type Node, type Sentence, sql } from '#platform'
 import { factForms, ofServants } from '#procedures/intranet'
 import { addDays } from '#rules'
@@ -19,7 +19,7 @@ export interface Person extends Cadre {
 
 export type Staff = Awaited<ReturnType<typeof staffOn>>
 
-const kinds = ['PARTICULARS', 'OFFICE', 'GRADE', 'REGISTRATION', 'EDUCATION', 'ASSESSMENT', 'SANCTION'] as const
+const kinds = ['PARTICULARS', 'OFFICE', 'GRADE', 'REGISTRATION', 'EDUCATION', 'ASSESSMENT', 'SANCTION', 'KIN'] as const
 
 /** An answer that is a text; empty where there is none. */
 export const said = (fact: Fact | undefined, key: string): string => (fact?.answers[key] as string | undefined) ?? ''
@@ -45,6 +45,16 @@ export async function staffOn(ctx: Context, office: Node, on: string) {
   const byFile = Map.groupBy(facts, ({ cadreId }) => cadreId)
   const people = files.map((file) => personOn(file, byFile.get(file.id) ?? [], on))
   return { ...establishment, people, servants: people.filter(({ registration }) => registration), on, at: office.county }
+}
+
+/** Their relatives in a unit. It is enough that one of two files names the other. */
+export function kinAt({ people, on }: Staff, person: Person, unitId: string): Person[] {
+  const born = new Map(people.map((each) => [each.id, latest(each, 'PARTICULARS')?.answers['bornOn']]))
+  const meant = kinAmong(people, (id) => born.get(id))
+  const names = ({ facts }: Person, { id }: Person) =>
+    facts.some((fact) => fact.kind === 'KIN' && (fact.until ?? on) >= on && meant(fact).includes(id))
+  const isThere = (other: Person) => other.unitId === unitId || other.offices.some((office) => office.unitId === unitId)
+  return people.filter((other) => other.id !== person.id && isThere(other) && (names(person, other) || names(other, person)))
 }
 
 /** The last day of probation of a recruit who has had neither a grade nor a leading office since. */

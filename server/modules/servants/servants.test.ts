@@ -171,6 +171,24 @@ test('exchange and resignation change the statistics from their day on; a leader
   expect((await head.call(listFileLooks, { params, query: { exports: 'yes' } })).items[0]?.paper).toBe('公务员统计')
 })
 
+test('nobody comes into the unit of a relative before it is said how they are kept apart, whichever of the two files names the other', async () => {
+  await on('2026-06-01')
+  const [from, to] = [await unitOf('交通局', 5), await unitOf('住建局', 5)]
+  const [person, mother] = [await servant('马小兰', from), await servant('盘秀', to)]
+  const move = { person, what: 'EXCHANGED', unit: to, on: '2026-06-01', grounds: '工作需要' }
+  const caseId = await ask('servant-change', move)
+  const kin = { kind: 'KIN', from: '2020-01-01' } as const
+  await writeFact(officer, ofFile(mother), { ...kin, kinId: person.entryId, answers: { relation: '女儿', name: '马兰兰' } })
+  expect((await head.refusal(cases.takeStep, await stepIn(head, office, caseId, 'approve', paper))).detail).toContain('亲属盘秀在住建局')
+  await takeIn(officer, office, caseId, 'withdraw', { reason: '重办' })
+  expect(JSON.stringify(await approve(await ask('servant-change', { ...move, avoids: '在村镇股，不同一领导' })))).toContain(
+    '亲属盘秀在住建局',
+  )
+  const son = chosen((await openFile(officer, office, '马小军')).cadreId, '马小军')
+  await writeFact(officer, ofFile(son), { ...kin, answers: { relation: '母亲', name: '盘秀' } })
+  expect(await refused('servant-registration', { person: son, way: 'RECRUITED', on: '2026-06-01', unit: to })).toContain('第七十四条')
+})
+
 test('nobody sees or decides what concerns a relative, and another office nothing at all', async () => {
   await on('2026-07-01')
   const unit = await unitOf('司法局', 5)

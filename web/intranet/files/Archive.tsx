@@ -4,7 +4,6 @@ import { useState } from 'react'
 import { ages, ageStates, decideAge, getArchive, getArchiveCatalogue, paperClasses, putPortrait } from '#contract/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import type { Purpose } from '#contract/personnel'
-import { CaseForm } from '../../console/cases/CaseForm.tsx'
 import { Refusal } from '../../console/field/Field.tsx'
 import { Answer } from '../../console/frame/Answer.tsx'
 import { useMay } from '../../console/frame/may.ts'
@@ -16,7 +15,7 @@ import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { useFile } from '../../shared/takeAway.ts'
 import { type Entering, PaperForm } from './PaperForm.tsx'
-import { Choose, dotted, type Fact, type OfFile, question } from './parts.tsx'
+import { Choose, dotted, type Fact, FileForm, type OfFile, question } from './parts.tsx'
 import { Scans } from './Scans.tsx'
 
 export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpose; facts: readonly Fact[] }) {
@@ -28,7 +27,7 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
   const [openId, setOpenId] = useState<string>()
   return (
     <Answer asked={asked}>
-      {({ papers, missing, portrait, ages: three }) => (
+      {({ papers, missing, portrait, ages: three, watermark }) => (
         <>
           <section className="dossier-ages" aria-label={t('dossier.ages')}>
             <ol className="dossier-lines">
@@ -76,6 +75,12 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
                     <span className="quiet">
                       {dotted(paper.formedOn)} · {t('dossier.paper.scanned', { scanned: paper.scanned, pages: paper.pages })}
                     </span>
+                    {ages.map(
+                      (age) =>
+                        paper.states[age] !== undefined && (
+                          <p key={age}>{t(`dossier.paper.says.${age}`, { day: dotted(paper.states[age]) })}</p>
+                        ),
+                    )}
                   </span>
                   <button
                     type="button"
@@ -85,7 +90,7 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
                   >
                     {t('dossier.correct')}
                   </button>
-                  {paper.id === openId && <Scans file={file} paper={paper} purpose={purpose} />}
+                  {paper.id === openId && <Scans file={file} paper={paper} purpose={purpose} watermark={watermark} />}
                 </li>
               ))}
             </ol>
@@ -145,24 +150,21 @@ function Age({
       </div>
       {decides && (state === 'CONFLICT' || state === 'DECIDED') && rulingId === undefined && (
         <Button size="small" type={state === 'CONFLICT' ? 'primary' : 'default'} onClick={() => setRulingId(newId())}>
-          {t('dossier.decide')}
+          {t(state === 'CONFLICT' ? 'dossier.decide' : 'dossier.decideAgain')}
         </Button>
       )}
       {rulingId !== undefined && (
-        <div className="inset">
-          <CaseForm
-            name={null}
-            form={{ day: question('dossier.decidedDay', 'day'), reason: question('dossier.reason', 'text') }}
-            before={{ day: proposed?.length === 10 ? proposed : undefined }}
-            act={t('dossier.decide')}
-            busy={busy}
-            problem={problem}
-            onClose={close}
-            onSend={(said) =>
-              void run({ params: { ...file, rulingId }, body: { age, ...(said as { day: string; reason: string }) } }).then(close, () => {})
-            }
-          />
-        </div>
+        <FileForm
+          form={{ day: question('dossier.decidedDay', 'day'), reason: question('dossier.reason', 'text') }}
+          before={{ day: proposed?.length === 10 ? proposed : undefined }}
+          act={t('dossier.decide')}
+          busy={busy}
+          problem={problem}
+          onClose={close}
+          onSend={(said) =>
+            void run({ params: { ...file, rulingId }, body: { age, ...(said as { day: string; reason: string }) } }).then(close, () => {})
+          }
+        />
       )}
     </li>
   )

@@ -1,14 +1,16 @@
 /** Writing down or correcting one fact: the form of its kind, with its days and what it is tied to. */
 import { Button, Popconfirm } from 'antd'
+import { useState } from 'react'
 import { listUnits, putFact, strikeFact } from '#contract/cadres'
 import { type FactKind, factKinds, partOf } from '#contract/personnel'
-import type { Answers, Carried, Form } from '#procedures'
-import { CaseForm } from '../../console/cases/CaseForm.tsx'
+import type { Answers, Carried, Chosen, Form } from '#procedures'
+import { EntryField } from '../../console/field/EntryField.tsx'
+import { Field } from '../../console/field/Field.tsx'
 import { useToday } from '../../console/field/today.ts'
 import { useUndo } from '../../console/frame/undo.tsx'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
-import { type Fact, lasting, named, type OfFile, question, useFactForms } from './parts.tsx'
+import { type Fact, FileForm, lasting, named, type OfFile, question, useFactForms } from './parts.tsx'
 
 interface FactFormProps {
   file: OfFile
@@ -20,6 +22,12 @@ interface FactFormProps {
 
 const optional = { optional: true } as const
 
+/** What a fact is tied to is found as an appointment finds it. */
+const ties: Partial<Record<FactKind, { name: string; words: string }>> = {
+  OFFICE: { name: 'position', words: 'dossier.position' },
+  KIN: { name: 'candidate', words: 'dossier.kinFile' },
+}
+
 export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   const t = useT()
   const tell = useUndo()
@@ -29,13 +37,22 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   const [putting, striking] = [useAction(putFact), useAction(strikeFact)]
   const params = { ...file, factId: id }
   const unitNames = new Map(units.map((unit) => [unit.id, unit.name]))
-  const seats = named(positions.map((one) => [one.id, `${unitNames.get(one.unitId)} ${one.name}`]))
+  const tie = ties[kind]
+  const wasTiedTo = before?.positionId ?? before?.kinId ?? null
+  const [tiedTo, setTiedTo] = useState(wasTiedTo)
+  const [kinName, setKinName] = useState(before?.answers['name'] as string | undefined)
+  const seat = positions.find((one) => one.id === tiedTo)
+  const tiedName = seat ? `${unitNames.get(seat.unitId)}${seat.name}` : (kinName ?? '')
+  // What the choice says is not asked again.
+  const known: Answers = tiedTo === null || tiedTo === wasTiedTo ? {} : seat ? { title: tiedName, level: seat.level } : { name: tiedName }
+  function choose(entry: Chosen | undefined) {
+    setTiedTo(entry?.entryId ?? null)
+    setKinName(entry?.name)
+  }
   const form: Form<Carried> = {
-    ...own,
+    ...Object.fromEntries(Object.entries(own).filter(([key]) => !(key in known))),
     // An archive reaches further back than the few years that are offered elsewhere.
     ...(own['year'] && { year: { ...own['year'], type: 'text' } }),
-    ...(kind === 'OFFICE' &&
-      positions.length > 0 && { positionId: question('dossier.position', 'one of', { ...optional, options: seats }) }),
     ...(kind === 'REGISTRATION' &&
       units.length > 0 && { unitId: question('dossier.unit', 'one of', { ...optional, options: named([...unitNames]) }) }),
     ...(kind !== 'PARTICULARS' && { from: question(lasting.includes(kind) ? 'dossier.from' : 'dossier.on', 'day') }),
@@ -44,15 +61,16 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   const { from, until, positionId, unitId } = before ?? {}
 
   function send(said: Answers) {
-    const tie = (key: string) => (said[key] ?? null) as string | null
+    const given = (key: string) => (said[key] ?? null) as string | null
     const body = {
       kind,
-      answers: Object.fromEntries(Object.entries(said).filter(([key]) => key in own)),
-      from: tie('from') ?? from ?? today,
-      until: tie('until'),
-      positionId: tie('positionId'),
-      unitId: 'unitId' in form || positionId ? tie('unitId') : (unitId ?? null),
-      ...(before && { kinId: before.kinId, version: before.version }),
+      answers: Object.fromEntries(Object.entries({ ...said, ...known }).filter(([key]) => key in own)),
+      from: given('from') ?? from ?? today,
+      until: given('until'),
+      positionId: kind === 'OFFICE' ? tiedTo : null,
+      kinId: kind === 'KIN' ? tiedTo : null,
+      unitId: 'unitId' in form || positionId ? given('unitId') : (unitId ?? null),
+      ...(before && { version: before.version }),
     }
     putting.run({ params, body }).then(
       () => {
@@ -65,29 +83,36 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   }
 
   return (
-    <div className="inset">
-      <CaseForm
-        name={null}
-        form={form}
-        before={{ ...before?.answers, from: from ?? (kind === 'KIN' ? today : undefined), until, positionId, unitId }}
-        act={t('dossier.save')}
-        busy={putting.busy}
-        problem={putting.problem ?? striking.problem}
-        onSend={send}
-        onClose={onDone}
-      >
-        <div className="dossier-head">
-          <h4>{t(factKinds.words[kind])}</h4>
-          {before && (
-            <Popconfirm title={t('dossier.strikeSure')} onConfirm={() => striking.run({ params }).then(onDone, () => {})}>
-              <Button size="small" danger>
-                {t('dossier.strike')}
-              </Button>
-            </Popconfirm>
-          )}
-        </div>
-        {before && <p className="quiet">{t('dossier.writtenBy', { name: before.byName })}</p>}
-      </CaseForm>
-    </div>
+    <FileForm
+      form={form}
+      before={{ ...before?.answers, from: from ?? (kind === 'KIN' ? today : undefined), until, unitId }}
+      act={t('dossier.save')}
+      busy={putting.busy}
+      problem={putting.problem ?? striking.problem}
+      onSend={send}
+      onClose={onDone}
+    >
+      <div className="dossier-head">
+        <h4>{t(factKinds.words[kind])}</h4>
+        {before && (
+          <Popconfirm title={t('dossier.strikeSure')} onConfirm={() => striking.run({ params }).then(onDone, () => {})}>
+            <Button size="small" danger>
+              {t('dossier.strike')}
+            </Button>
+          </Popconfirm>
+        )}
+      </div>
+      {before && <p className="quiet">{t('dossier.writtenBy', { name: before.byName })}</p>}
+      {tie && (
+        <Field label={t(tie.words)} wide>
+          <EntryField
+            code="cadre-appointment"
+            name={tie.name}
+            value={tiedTo === null ? undefined : { entryId: tiedTo, name: tiedName, organisationId: file.organisationId }}
+            onEntry={choose}
+          />
+        </Field>
+      )}
+    </FileForm>
   )
 }

@@ -2,7 +2,7 @@
 import { DownloadOutlined } from '@ant-design/icons'
 import { Button, Segmented } from 'antd'
 import { useState } from 'react'
-import { getCadre } from '#contract/cadres'
+import { getCadre, listUnits } from '#contract/cadres'
 import { formFormats, getApprovalForm } from '#contract/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { type FactKind, factKinds, type Part, partOf, parts, type Purpose, sexes } from '#contract/personnel'
@@ -74,6 +74,8 @@ function PartOfFile({ file, whole, part }: { file: OfFile; whole: ReturnsOf<type
   const { answersOf, lineOf } = useFactForms(file.organisationId)
   const [writing, setWriting] = useState<{ id: string; kind: FactKind; before?: Fact }>()
   const [naming, setNaming] = useState(false)
+  const address = useAddress()
+  const units = useOperation(listUnits, { params: { organisationId: file.organisationId } }).data?.units
   const facts = whole.facts.filter(({ kind }) => partOf[kind] === part)
   const isClosed = whole.closed.includes(part)
   const particulars = part === 'BASIC' ? facts.at(-1) : undefined
@@ -139,6 +141,12 @@ function PartOfFile({ file, whole, part }: { file: OfFile; whole: ReturnsOf<type
               <time>{periodOf(fact)}</time>
               <span>
                 {kinds.length > 1 && <b>{t(factKinds.words[fact.kind])}</b>} {lineOf(fact)}
+                {fact.kind === 'REGISTRATION' && units?.flatMap(({ id, name }) => (id === fact.unitId ? ` · ${name}` : []))}{' '}
+                {fact.kinId !== null && (
+                  <button type="button" className="link" onClick={() => address.set({ cadre: fact.kinId ?? undefined })}>
+                    {t('dossier.toKin')}
+                  </button>
+                )}
               </span>
               {correct(fact, lineOf(fact))}
             </li>

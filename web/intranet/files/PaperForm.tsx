@@ -4,17 +4,27 @@ import { ages, type getArchive, paperClasses, putPaper, strikePaper } from '#con
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { partOf } from '#contract/personnel'
 import type { Answers } from '#procedures'
-import { CaseForm } from '../../console/cases/CaseForm.tsx'
 import { useMay } from '../../console/frame/may.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
-import { dotted, type Fact, named, type OfFile, question, useFactForms } from './parts.tsx'
+import { dotted, type Fact, FileForm, named, type OfFile, question, useFactForms } from './parts.tsx'
 
 export type Paper = ReturnsOf<typeof getArchive>['papers'][number]
 /** A paper with what is known of it already. */
 export type Entering = Partial<Paper> & { id: string }
 
 const optional = { optional: true } as const
+
+/** Papers write 1975.3 or 1975年3月12日. */
+const asDay = (typed: unknown) =>
+  (typed as string | undefined)
+    ?.normalize('NFKC')
+    .replace(/^(\d{4})\D(\d\d?)(?:\D(\d\d?))?[月日]?$/, (_all, ...said: (string | undefined)[]) =>
+      said
+        .slice(0, 3)
+        .flatMap((part) => part?.padStart(2, '0') ?? [])
+        .join('-'),
+    )
 
 export function PaperForm({ file, facts, paper, onDone }: { file: OfFile; facts: readonly Fact[]; paper: Entering; onDone: () => void }) {
   const t = useT()
@@ -38,32 +48,33 @@ export function PaperForm({ file, facts, paper, onDone }: { file: OfFile; facts:
 
   function send({ bornOn, workingSince, joinedOn, ...said }: Answers) {
     const kept = { source: '', factId: isAsked ? null : (paper.factId ?? null), version: paper.version }
-    const body = { ...kept, ...said, states: { bornOn, workingSince, joinedOn } } as BodyIn<typeof putPaper>
+    const body = {
+      ...kept,
+      ...said,
+      states: { bornOn: asDay(bornOn), workingSince: asDay(workingSince), joinedOn: asDay(joinedOn) },
+    } as BodyIn<typeof putPaper>
     putting.run({ params, body }).then(onDone, () => {})
   }
 
   return (
-    <div className="inset">
-      <CaseForm
-        name={null}
-        form={form}
-        before={{ isCopy: false, ...paper, ...paper.states }}
-        act={t('dossier.save')}
-        busy={putting.busy}
-        problem={putting.problem ?? striking.problem}
-        onSend={send}
-        onClose={onDone}
-      >
-        {decides && paper.version !== undefined && (
-          <div>
-            <Popconfirm title={t('dossier.strikeSure')} onConfirm={() => striking.run({ params }).then(onDone, () => {})}>
-              <Button size="small" danger>
-                {t('dossier.strike')}
-              </Button>
-            </Popconfirm>
-          </div>
-        )}
-      </CaseForm>
-    </div>
+    <FileForm
+      form={form}
+      before={{ isCopy: false, ...paper, ...paper.states }}
+      act={t('dossier.save')}
+      busy={putting.busy}
+      problem={putting.problem ?? striking.problem}
+      onSend={send}
+      onClose={onDone}
+    >
+      {decides && paper.version !== undefined && (
+        <div>
+          <Popconfirm title={t('dossier.strikeSure')} onConfirm={() => striking.run({ params }).then(onDone, () => {})}>
+            <Button size="small" danger>
+              {t('dossier.strike')}
+            </Button>
+          </Popconfirm>
+        </div>
+      )}
+    </FileForm>
   )
 }

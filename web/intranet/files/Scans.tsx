@@ -13,14 +13,26 @@ import { Choose, type OfFile } from './parts.tsx'
 /** So many are on their way together. */
 const atOnce = 2
 
-const asAddress = (file: File) =>
-  new Promise<string>((resolve) => {
-    const reader = new FileReader()
-    reader.addEventListener('load', () => resolve(reader.result as string))
-    reader.readAsDataURL(file)
-  })
+/** The mark is drawn into the page itself, so it is there in either theme, and when the picture is saved or printed. */
+async function marked(file: File, watermark: string): Promise<string> {
+  const page = await createImageBitmap(file)
+  const { width, height } = page
+  const canvas = Object.assign(document.createElement('canvas'), { width, height })
+  const pen = canvas.getContext('2d') as CanvasRenderingContext2D
+  const [size, reach] = [Math.max(width, height) / 60, width + height]
+  pen.fillStyle = '#fff'
+  pen.fillRect(0, 0, width, height)
+  pen.drawImage(page, 0, 0)
+  page.close()
+  pen.font = `${size}px ${getComputedStyle(document.body).fontFamily}`
+  pen.fillStyle = 'rgba(128, 128, 128, 0.3)'
+  pen.rotate(-0.42)
+  const step = pen.measureText(watermark).width + 4 * size
+  for (let y = 0; y < reach; y += 8 * size) for (let x = -reach; x < reach; x += step) pen.fillText(watermark, x, y)
+  return canvas.toDataURL('image/jpeg')
+}
 
-export function Scans({ file, paper, purpose }: { file: OfFile; paper: Paper; purpose: Purpose }) {
+export function Scans({ file, paper, purpose, watermark }: { file: OfFile; paper: Paper; purpose: Purpose; watermark: string }) {
   const t = useT()
   const queries = useQueryClient()
   const params = { ...file, paperId: paper.id }
@@ -34,7 +46,7 @@ export function Scans({ file, paper, purpose }: { file: OfFile; paper: Paper; pu
   // Nothing is kept of a page that is no longer shown.
   const picture = useQuery<string, Problem>({
     queryKey: [getScan.id, params, purpose, page],
-    queryFn: async () => asAddress(await callForFile(getScan, { params, query: { purpose, page } })),
+    queryFn: async () => marked(await callForFile(getScan, { params, query: { purpose, page } }), watermark),
     enabled: paper.scanned > 0,
     gcTime: 0,
   })

@@ -1,10 +1,12 @@
 /** What the pages of a file share. */
-import type { ReactNode } from 'react'
+import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react'
 import { getFactForms, type getCadre } from '#contract/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import type { FactKind } from '#contract/personnel'
 import type { Carried, Field, Form } from '#procedures'
+import { CaseForm } from '../../console/cases/CaseForm.tsx'
 import { answersInWords } from '../../shared/cases/said.ts'
+import { Problem } from '../../shared/client.ts'
 import { useSay, wordsOf } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 
@@ -17,6 +19,25 @@ export const question = (key: string, type: Field<Carried>['type'], more: Partia
   type,
   ...more,
 })
+
+/** A form that opens within a file. What is refused stands at its question, which takes the focus; whoever closes it is back at the button that opened it. */
+export function FileForm({ problem, ...rest }: Omit<ComponentProps<typeof CaseForm>, 'name'>) {
+  const own = useRef<HTMLDivElement>(null)
+  const [opener] = useState(document.activeElement as HTMLElement | null)
+  const toWrong = () =>
+    requestAnimationFrame(() => own.current?.querySelector<HTMLElement>('[data-wrong] :is(input, textarea, select)')?.focus())
+  useEffect(() => void (problem && toWrong()), [problem])
+  useEffect(() => () => void (document.activeElement === document.body && opener?.focus()), [opener])
+  const fields = problem?.fields.map(({ path, message }) => {
+    const key = path.slice(path.lastIndexOf('.') + 1)
+    return { path: key in rest.form ? `body.answers.${key}` : path, message }
+  })
+  return (
+    <div className="inset" ref={own} onSubmit={toWrong}>
+      <CaseForm {...rest} name={null} problem={problem && new Problem(problem.code, problem.status, problem.message, fields)} />
+    </div>
+  )
+}
 
 /** Options that are called the same in both languages. */
 export const named = (all: readonly (readonly [id: string, name: string])[]) =>

@@ -76,7 +76,15 @@ function useLookColumns(): Column<ReturnsOf<typeof listFileLooks>['items'][numbe
       key: 'what',
       title: t('rights.what'),
       cell: (row) =>
-        row.paper === null ? row.parts.map((part) => t(parts.words[part])).join(' · ') : <Mark tone="accent">{row.paper}</Mark>,
+        row.paper === null ? (
+          <>
+            {/* First, for the end of a long line is cut off. */}
+            {row.parts.includes('SEALED') && <Mark tone="late">{t(parts.words.SEALED)}</Mark>}{' '}
+            {row.parts.flatMap((part) => (part === 'SEALED' ? [] : t(parts.words[part]))).join(' · ')}
+          </>
+        ) : (
+          <Mark tone="accent">{row.paper}</Mark>
+        ),
     },
     { key: 'mark', title: t('rights.mark'), cell: (row) => <code>{row.mark}</code>, spare: true },
   ]

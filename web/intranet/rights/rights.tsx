@@ -2,6 +2,7 @@
 import { LockOutlined, UnlockOutlined } from '@ant-design/icons'
 import { Button, Input } from 'antd'
 import { type ReactNode, useState } from 'react'
+import { createPortal } from 'react-dom'
 import { endOpening, openSealed } from '#contract/cadres'
 import { type Part, parts, type Purpose, purposes } from '#contract/personnel'
 import { Refusal } from '../../console/field/Field.tsx'
@@ -36,14 +37,16 @@ export function usePurpose(): { purpose: Purpose | undefined; chooser: ReactNode
   return { purpose, chooser }
 }
 
-/** Lies across the whole window and across each printed page. @param text as the server gave it with what is shown */
-export const Watermark = ({ text }: { text: string }) => (
-  <div className="watermark" aria-hidden>
-    {Array.from({ length: 24 }, (_, n) => (
-      <span key={n} data-text={text} />
-    ))}
-  </div>
-)
+/** Lies across the whole window and across each printed page, also where the record that brought it is not printed. @param text as the server gave it with what is shown */
+export const Watermark = ({ text }: { text: string }) =>
+  createPortal(
+    <div className="watermark" aria-hidden>
+      {Array.from({ length: 24 }, (_, n) => (
+        <span key={n} data-text={text} />
+      ))}
+    </div>,
+    document.body,
+  )
 
 interface OfFile {
   organisationId: string

@@ -91,7 +91,7 @@ export const toDecide: TasksOf = async (ctx) => {
         title: { zh: `一份档案的${ages.words[age].zh}记载不一致`, en: `Papers of a file differ: ${ages.words[age].en.toLowerCase()}` },
         note: { zh: '请对照材料认定，并写明理由。', en: 'Compare the papers, decide, and say why.' },
         act: { zh: '去认定', en: 'Decide' },
-        href: `/console/files?cadre=${id}&view=archive`,
+        href: `/console/files?cadre=${id}&view=archive&purpose=KEEPING`,
         postId: post.id,
         since: null,
         due: null,

@@ -1,5 +1,5 @@
 /** Which papers the facts of a file call for, and its archive lacks. Source: CADRE-FILE-10. */
-import type { getArchive } from '#contract/dossier'
+import { type getArchive, paperClasses } from '#contract/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import type { FactKind } from '#contract/personnel'
 import type { Fact } from '../file.ts'
@@ -33,7 +33,7 @@ export function missingPapers(facts: readonly Fact[], papers: readonly Paper[], 
     if (of === undefined || titleOf === undefined || on > today || fact.answers['level'] === 'STAFF') return []
     return [{ class: of, title: titleOf(saidIn(fact)).slice(0, 100), factId: fact.id, on }]
   })
-  return [...ofEverybody, ...ofFacts].filter(
-    (wanted) => !papers.some((paper) => paper.class === wanted.class && (wanted.factId === null || paper.factId === wanted.factId)),
-  )
+  return [...ofEverybody, ...ofFacts]
+    .filter((wanted) => !papers.some((paper) => paper.class === wanted.class && (wanted.factId === null || paper.factId === wanted.factId)))
+    .toSorted((a, b) => paperClasses.indexOf(a.class) - paperClasses.indexOf(b.class))
 }

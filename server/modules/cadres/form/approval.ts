@@ -2,11 +2,11 @@
 import type { formFormats } from '#contract/dossier'
 import type { Purpose } from '#contract/personnel'
 import { excel } from '#papers'
-import type { Context, Node, Services } from '#platform'
+import { type Context, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { lookAtAll } from '../lookAtAll.ts'
 import { formAsExcel } from './excel.ts'
-import { formOf, type Proposal } from './fromFacts.ts'
+import { formOf, type Proposal, withUnits } from './fromFacts.ts'
 import { formAsLrmx } from './lrmx.ts'
 import { formAsPdf } from './pdf.ts'
 import { findPortrait } from './portrait.ts'
@@ -32,7 +32,11 @@ export async function approvalForm(
   const only = ['BASIC', 'CAREER', 'EDUCATION', 'CONDUCT', 'FAMILY'] as const
   const file = await lookAtAll(ctx, services, office, cadreId, purpose, { only, paper: `干部任免审批表（${format}）` })
   const photo = await findPortrait(ctx, office, cadreId)
-  const form = { ...formOf(file, dayOf(ctx.now), ctx.account.name, proposal), ...(photo && { photo }) }
+  const units = await ctx.query(sql<{ id: string; name: string }>`select id, name from cadres.unit where node_id = ${office.id}`)
+  const form = {
+    ...formOf({ ...file, facts: withUnits(file.facts, units) }, dayOf(ctx.now), ctx.account.name, proposal),
+    ...(photo && { photo }),
+  }
   const [write, mediaType] = formats[format]
   return async () => ({ content: await write(form, file.watermark), mediaType, name: `干部任免审批表-${file.name}.${format}` })
 }

@@ -1,6 +1,7 @@
 /** What the form says of a person, made from the facts of their file. */
 import { sexes } from '#contract/personnel'
 import { factForms } from '#procedures/intranet'
+import { addDays } from '#rules'
 import type { Cadre, Fact } from '../file.ts'
 import { type ApprovalForm, type CareerLine, periodOf, type Schooling } from './content.ts'
 
@@ -17,6 +18,16 @@ export const saidIn =
 
 const monthOf = (day: string | null) => day?.slice(0, 7) ?? ''
 const inWords = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`
+
+/** A civil servant may hold no office, as after an exchange: until they do, their registration stands for one. */
+export const withUnits = (facts: readonly Fact[], units: readonly { id: string; name: string }[]): Fact[] =>
+  facts.map((fact) => {
+    const unit = fact.kind === 'REGISTRATION' && units.find(({ id }) => id === fact.unitId)
+    const next = facts.find(({ kind, until }) => kind === 'OFFICE' && (until ?? fact.from) >= fact.from)
+    if (!unit || (next !== undefined && next.from <= fact.from)) return fact
+    const [until = null] = [fact.until ?? [], next ? addDays(next.from, -1) : []].flat().toSorted()
+    return { ...fact, kind: 'OFFICE', until, answers: { title: `${unit.name}干部` } }
+  })
 
 /** @param file with its facts, oldest first; those that begin after `today` are left out */
 export function formOf(file: Cadre & { facts: readonly Fact[] }, today: string, filledBy: string, proposal: Proposal): ApprovalForm {
