@@ -20,20 +20,21 @@ export const question = (key: string, type: Field<Carried>['type'], more: Partia
   ...more,
 })
 
+const toWrong = (form: HTMLElement | null) =>
+  requestAnimationFrame(() => form?.querySelector<HTMLElement>('[data-wrong] :is(input, textarea, select)')?.focus())
+
 /** A form that opens within a file. What is refused stands at its question, which takes the focus; whoever closes it is back at the button that opened it. */
 export function FileForm({ problem, ...rest }: Omit<ComponentProps<typeof CaseForm>, 'name'>) {
   const own = useRef<HTMLDivElement>(null)
   const [opener] = useState(document.activeElement as HTMLElement | null)
-  const toWrong = () =>
-    requestAnimationFrame(() => own.current?.querySelector<HTMLElement>('[data-wrong] :is(input, textarea, select)')?.focus())
-  useEffect(() => void (problem && toWrong()), [problem])
+  useEffect(() => void (problem && toWrong(own.current)), [problem])
   useEffect(() => () => void (document.activeElement === document.body && opener?.focus()), [opener])
   const fields = problem?.fields.map(({ path, message }) => {
     const key = path.slice(path.lastIndexOf('.') + 1)
     return { path: key in rest.form ? `body.answers.${key}` : path, message }
   })
   return (
-    <div className="inset" ref={own} onSubmit={toWrong}>
+    <div className="inset" ref={own} onSubmit={() => toWrong(own.current)}>
       <CaseForm {...rest} name={null} problem={problem && new Problem(problem.code, problem.status, problem.message, fields)} />
     </div>
   )
