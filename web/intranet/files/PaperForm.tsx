@@ -17,14 +17,12 @@ const optional = { optional: true } as const
 
 /** Papers write 1975.3 or 1975年3月12日. */
 const asDay = (typed: unknown) =>
-  (typed as string | undefined)
-    ?.normalize('NFKC')
-    .replace(/^(\d{4})\D(\d\d?)(?:\D(\d\d?))?[月日]?$/, (_all, ...said: (string | undefined)[]) =>
-      said
-        .slice(0, 3)
-        .flatMap((part) => part?.padStart(2, '0') ?? [])
-        .join('-'),
-    )
+  (typed as string | undefined)?.normalize('NFKC').replace(/^(\d{4})\D(\d\d?)(?:\D(\d\d?))?\D?$/, (_all, ...said: (string | undefined)[]) =>
+    said
+      .slice(0, 3)
+      .flatMap((part) => part?.padStart(2, '0') ?? [])
+      .join('-'),
+  )
 
 export function PaperForm({ file, facts, paper, onDone }: { file: OfFile; facts: readonly Fact[]; paper: Entering; onDone: () => void }) {
   const t = useT()
