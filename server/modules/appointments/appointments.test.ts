@@ -215,6 +215,17 @@ test('a position is abolished while somebody is being appointed to it: the case 
   expect(await outside()).toBe('[]')
 })
 
+test('an objection that holds ends the appointment, and its notice goes', async () => {
+  const running = await decided(await cadre('李正华'), (await plantBureau(officer, office, '供销社')).chief)
+  await take(officer, running, 'publish', usual(today).publish)
+  await carry(inner, outer)
+  expect(await outside()).toContain('干部任前公示')
+  await take(officer, running, 'object', { objection: '学历不实' })
+  expect((await take(head, running, 'uphold', { answer: '属实' })).state).toBe('STOPPED')
+  await carry(inner, outer)
+  expect(await outside()).toBe('[]')
+})
+
 test('a document is handed out after approval, is due ten days after the journey, and the journey stands in the file', async () => {
   const who = await cadre('盘金秀')
   const held = {

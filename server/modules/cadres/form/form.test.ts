@@ -6,6 +6,7 @@ import { formAsExcel } from './excel.ts'
 import { layOut } from './layout.ts'
 import { formAsLrmx, readLrmx } from './lrmx.ts'
 import { formAsPdf } from './pdf.ts'
+import { factsIn } from './toFacts.ts'
 
 const bare = (text: string) => text.replaceAll(/\s/g, '')
 
@@ -49,6 +50,12 @@ describe('.lrmx', () => {
       expect(await read(formAsLrmx(form, `${watermark} --> <x>`))).toEqual(form)
     },
   )
+
+  test('brings in no character that Excel cannot hold, and no year that cannot be', async () => {
+    expect((await read('<Person><XingMing>王芳\uFFFF</XingMing></Person>')).name).toBe('王芳')
+    const { facts } = factsIn({ ...usualForm, assessments: '0000年度考核优秀', rewards: '0000年1月经县委批准获嘉奖' }, '2026-01-05')
+    expect(facts.filter(({ kind }) => kind === 'ASSESSMENT' || kind === 'REWARD')).toEqual([])
+  })
 
   test('keeps the photo', async () => {
     const { photo } = await read(formAsLrmx({ ...usualForm, photo: await portrait() }, watermark))
