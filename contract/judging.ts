@@ -10,7 +10,7 @@ export const judgingStates = vocabulary({
   TO_DECIDE: { zh: '待审定', en: 'To be decided' },
   CHOSEN: { zh: '评审通过', en: 'Chosen' },
   NOT_CHOSEN: { zh: '评审未通过', en: 'Not chosen' },
-  WITHDRAWN: { zh: '外网已撤回', en: 'Withdrawn outside' },
+  WITHDRAWN: { zh: '外网已撤回或删除', en: 'Withdrawn or erased outside' },
 })
 
 export const reviewerVerdicts = vocabulary({

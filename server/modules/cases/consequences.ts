@@ -27,7 +27,7 @@ export interface Consequences {
   moved(ctx: Context, services: Services, whole: Whole, added: readonly EntryRow[]): Promise<void>
   /** An office reads the case, or takes its paper of this title away. @returns what stands at the foot of each page, by which this copy is known */
   seen?(ctx: Context, services: Services, whole: Whole, paper?: string): Promise<string>
-  erased(ctx: Context, whole: Pick<Whole, 'county' | 'id'>): Promise<void>
+  erased(ctx: Context, whole: Pick<Whole, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }
 
 /** By the kind of the procedure; filled in `Module.provides`. */

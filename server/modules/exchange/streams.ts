@@ -40,7 +40,13 @@ export const isPaired = async (ctx: Context): Promise<boolean> =>
  * In the transaction of the act: this key has this value from now on, or with null none. It waits for the next package.
  * @throws Error when it may not leave this zone
  */
-export async function send<T>(ctx: Context, { zone, secrets }: Services, stream: Stream<T>, key: string, value: T | null): Promise<void> {
+export async function send<T>(
+  ctx: Context,
+  { zone, secrets }: Pick<Services, 'zone' | 'secrets'>,
+  stream: Stream<T>,
+  key: string,
+  value: T | null,
+): Promise<void> {
   if (stream.from !== zone) throw new Error(`${stream.name} is sent by the ${stream.from} only`)
   if (key.length > 200) throw new Error(`a key of ${stream.name} is too long`)
   const text = JSON.stringify(value === null ? null : stream.schema.parse(value))

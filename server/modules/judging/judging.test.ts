@@ -1,7 +1,7 @@
 /** Given doctors who apply outside: judged blind inside, and told outside with nothing but the result. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { getMyCase, moveMyCase } from '#contract/cases'
+import { eraseCase, getMyCase, moveMyCase } from '#contract/cases'
 import * as contract from '#contract/judging'
 import { listMyTasks } from '#contract/tasks'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
@@ -112,6 +112,18 @@ test('what is given up outside is gone inside, and a result that crosses it chan
   expect((await own()).stateWords.zh).toBe('已放弃，今年不能再报')
   await carry(outer, inner)
   expect(await head.call(contract.getJudged, { params })).toMatchObject({ state: 'WITHDRAWN', name: '', text: '' })
+})
+
+test('what is erased outside after the decision is gone inside, with the verdicts', async () => {
+  const { caseId, params, giving } = await arrived('张冬梅', 4)
+  await officer.call(contract.putReviewers, giving(reviewers.slice(0, 3)))
+  for (const reviewer of reviewers.slice(0, 3)) await reviewAll(reviewer, organisationId, 'AGAINST', '成果不足')
+  await head.call(contract.decideJudged, { params, body: { chosen: false } })
+  await carry(inner, outer)
+  const keeper = await deskAt(outer, '吴厅长', '530000000000', 'LABOUR', 'AGENCY_HEAD')
+  await keeper.person.call(eraseCase, { params: { organisationId: keeper.organisationId, caseId }, purpose: '本人要求删除' })
+  await carry(outer, inner)
+  expect(JSON.stringify(await head.call(contract.getJudged, { params }))).not.toMatch(/张冬梅|六万名|成果不足/)
 })
 
 test('nobody reads their own application, and the head outside can call one back', async () => {

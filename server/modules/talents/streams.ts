@@ -1,6 +1,6 @@
 /** What crosses: an application goes inside once it has passed the form check, and whether it was chosen comes back. Papers stay outside. */
 import { z } from 'zod'
-import { moveByItself, readWhole, type Whole } from '#cases'
+import { type Consequences, moveByItself, readWhole, type Whole } from '#cases'
 import { Day } from '#contract/words'
 import { isPaired, send, type Stream } from '#exchange'
 import { type Context, type Services, sql } from '#platform'
@@ -24,7 +24,7 @@ const Application = z.strictObject({
 })
 export type Application = z.output<typeof Application>
 
-/** All of the stream but what is done with it inside, which the intranet adds. Null: it was given up, or called back. */
+/** All of the stream but what is done with it inside, which the intranet adds. Null: it was given up, called back, or erased. */
 export const applications: Omit<Stream<Application>, 'receive'> = {
   name: 'talent-application',
   words: { zh: '待评审的人才申报', en: 'Applications of talents, to be judged' },
@@ -63,4 +63,10 @@ export async function cross(ctx: Context, services: Services, whole: Whole): Pro
   if (last?.step === 'goInside') return send(ctx, services, leaving, whole.id, applicationIn(whole))
   if (before?.state === 'INSIDE' && last?.side !== 'machine') return send(ctx, services, leaving, whole.id, null)
   if (stateOf(whole.life) === 'JUDGED' && (await isPaired(ctx))) await moveByItself(ctx, services, whole, 'goInside')
+}
+
+/** What is erased here goes inside too, with the next package. */
+export const forget: Consequences['erased'] = async (ctx, { county, id }, { secrets }) => {
+  if (await ctx.find(sql`select from cases.entry where county = ${county} and case_id = ${id} and step = 'goInside'`))
+    await send(ctx, { zone: leaving.from, secrets }, leaving, id, null)
 }
