@@ -7,6 +7,7 @@ import { keyFileOf, readConfig, readSecrets } from '#platform'
 try {
   const [path, fingerprint] = process.argv.slice(2)
   if (path === undefined) throw new Error('用法 / usage: npm run package:read FILE [FINGERPRINT]')
+  if (!existsSync(path)) throw new Error(`找不到文件，请核对路径 / no such file, check the path: ${path}`)
   const { keyFile, dataDir } = readConfig(process.env)
   const keys = keyFileOf(keyFile, dataDir)
   const file = statSync(path).size > mostBytes ? Buffer.alloc(0) : readFileSync(path)

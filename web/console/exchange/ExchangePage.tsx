@@ -28,7 +28,15 @@ interface Shown {
 
 const tones = { MADE: 'wait', APPROVED: 'accent', LEFT: 'calm', ASKED: 'late', CONFIRMED: 'ok' } as const
 const otherOf = ({ zone }: Shown['now']) => exchange.zones.words[zone === 'extranet' ? 'intranet' : 'extranet']
-const isToApprove = ({ state, isMine }: Shown['now']['packages'][number]) => state === 'MADE' && !isMine
+const toneOf = (code: (typeof exchange.findings)[number]) =>
+  code === 'TAKEN' || code === 'RECEIPT' ? 'ok' : code === 'TWICE' || code === 'LATE' ? 'calm' : 'bad'
+
+/** Packages are approved in their order, each by somebody who has not made it. */
+function toApprove({ packages }: Shown['now']) {
+  const first = packages.filter(({ state }) => state === 'MADE').pop()
+  return first?.isMine === false ? first : undefined
+}
+
 const quietly = (work: Promise<unknown>) => void work.catch(() => {})
 
 export function ExchangePage() {
@@ -36,8 +44,9 @@ export function ExchangePage() {
   const asked = useOperation(exchange.getExchange, {}, { refetchInterval: 5000 })
   const [openId, open] = useState<string | null>()
   const close = () => open(null)
-  // Whoever comes to approve finds the earliest package open.
-  const one = asked.data?.packages.filter((each) => (openId === undefined ? isToApprove(each) : each.id === openId)).pop()
+  const next = asked.data && toApprove(asked.data)
+  // Whoever comes to approve finds the earliest package open, and after it the next.
+  const one = openId === undefined ? next : asked.data?.packages.find(({ id }) => id === openId)
   const list = (
     <Answer asked={asked}>
       {(now) => (
@@ -49,7 +58,8 @@ export function ExchangePage() {
       )}
     </Answer>
   )
-  const record = one && { key: one.id, title: t('exchange.package', one), wide: true, body: <Summary one={one} onClose={close} /> }
+  const body = one && <Summary one={one} isNext={one === next} onDone={() => open(undefined)} />
+  const record = one && { key: one.id, title: t('exchange.package', one), wide: true, body }
   return <Beside list={list} record={record ?? null} onClose={close} />
 }
 
@@ -61,6 +71,7 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
   const file = useWork(async (packageId: string) => keepFile(await callForFile(exchange.getPackageFile, { params: { packageId } })))
   const code = useAction(exchange.typeCode)
   const putBack = useAction(exchange.putBack)
+  const next = toApprove(now)
   const waiting = now.waiting.map(({ words, count }) => t('exchange.count', { words: t(words), count })).join(' · ')
   return (
     <section>
@@ -81,8 +92,8 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
             {t('exchange.made', one)}
             {one.approvedBy !== null && ` · ${t('exchange.approvedBy', one)}`}
           </span>
-          <Button type={isToApprove(one) ? 'default' : 'text'} onClick={() => onOpen(one.id)}>
-            {t(isToApprove(one) ? 'exchange.toApprove' : 'exchange.read')}
+          <Button type={one === next ? 'default' : 'text'} onClick={() => onOpen(one.id)}>
+            {t(one === next ? 'exchange.toApprove' : 'exchange.read')}
           </Button>
           {one.state !== 'MADE' && (
             <Button type={one.state === 'APPROVED' || one.state === 'ASKED' ? 'primary' : 'text'} onClick={() => quietly(file.run(one.id))}>
@@ -112,8 +123,14 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
 function Arriving({ now }: Shown) {
   const t = useT()
   const language = useLanguage()
+  // The journal knows no names of files.
+  const [unread, setUnread] = useState<string[]>([])
   const bring = useWork(async (files: File[]) => {
-    for (const body of files) await call(exchange.importFile, { body })
+    setUnread([])
+    for (const body of files) {
+      const { findings } = await call(exchange.importFile, { body })
+      if (findings.every(({ code }) => toneOf(code) === 'bad')) setUnread((names) => [...names, body.name])
+    }
   })
   const receipt = useWork(async () => keepFile(await callForFile(exchange.getReceiptFile, {})))
   const retry = useAction(exchange.retryRefused)
@@ -126,6 +143,7 @@ function Arriving({ now }: Shown) {
         {now.missing.length > 0 && <Mark tone="late">{t('exchange.missing', { numbers: now.missing.join(', ') })}</Mark>}
       </div>
       <Refusal problem={bring.problem ?? receipt.problem ?? retry.problem} />
+      {unread.length > 0 && <p role="alert">{t('exchange.unread', { names: unread.join(', ') })}</p>}
       {now.code && (
         <p>
           {t('exchange.code', now.code)} <code>{now.code.text}</code>
@@ -147,9 +165,7 @@ function Arriving({ now }: Shown) {
         {now.journal.map(({ id, at, code, sentence }) => (
           <p key={id}>
             <span className="quiet">{showMoment(at, language)}</span>
-            <Mark tone={code === 'TAKEN' || code === 'RECEIPT' ? 'ok' : code === 'TWICE' || code === 'LATE' ? 'calm' : 'bad'}>
-              {t(exchange.findings.words[code])}
-            </Mark>
+            <Mark tone={toneOf(code)}>{t(exchange.findings.words[code])}</Mark>
             <span>{t(sentence)}</span>
           </p>
         ))}

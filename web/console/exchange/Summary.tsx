@@ -4,25 +4,36 @@ import { useState } from 'react'
 import { approvePackage, type getExchange, getSummary, unpackPackage } from '#contract/exchange'
 import type { ReturnsOf } from '#contract/operation'
 import { useT } from '../../shared/i18n.ts'
+import zh from '../../shared/i18n/zh/exchange.json'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { Refusal } from '../field/Field.tsx'
 import { Answer } from '../frame/Answer.tsx'
 
-/** Every field as it leaves, under its name in the list of released things. */
+/** Every field as it leaves. One that has no words yet stands under its name in the list of released things. */
 function Fields({ whole }: { whole: string }) {
+  const t = useT()
+  const shown = (value: unknown) =>
+    typeof value === 'string' ? value : typeof value === 'boolean' ? t(value ? 'exchange.yes' : 'exchange.no') : JSON.stringify(value)
   return (
     <dl className="facts exchange-whole">
       {Object.entries(JSON.parse(whole) as object).map(([name, value]) => (
         <div key={name}>
-          <dt>{name}</dt>
-          <dd>{typeof value === 'string' ? value : JSON.stringify(value)}</dd>
+          <dt>{name in zh.fields ? t(`exchange.fields.${name as keyof typeof zh.fields}`) : name}</dt>
+          <dd>{shown(value)}</dd>
         </div>
       ))}
     </dl>
   )
 }
 
-export function Summary({ one, onClose }: { one: ReturnsOf<typeof getExchange>['packages'][number]; onClose: () => void }) {
+interface SummaryProps {
+  one: ReturnsOf<typeof getExchange>['packages'][number]
+  /** It is the one that this person can approve now. */
+  isNext: boolean
+  onDone: () => void
+}
+
+export function Summary({ one, isNext, onDone }: SummaryProps) {
   const t = useT()
   const params = { packageId: one.id }
   const asked = useOperation(getSummary, { params })
@@ -30,7 +41,7 @@ export function Summary({ one, onClose }: { one: ReturnsOf<typeof getExchange>['
   const unpack = useAction(unpackPackage)
   const [keptBack, keepBack] = useState<{ stream: string; key: string }[]>([])
   const isOpen = one.state === 'MADE'
-  const finish = (work: Promise<unknown>) => void work.then(onClose, () => {})
+  const finish = (work: Promise<unknown>) => void work.then(onDone, () => {})
   return (
     <Answer asked={asked}>
       {({ digest, parts }) => (
@@ -40,8 +51,7 @@ export function Summary({ one, onClose }: { one: ReturnsOf<typeof getExchange>['
               <h3>{t('exchange.count', { words: t(words), count })}</h3>
               {items.map(({ stream, key, line, whole }) => (
                 <div className="inset" key={key}>
-                  <p className="exchange-line">{line ?? t('exchange.gone', { key })}</p>
-                  {whole !== null && <Fields whole={whole} />}
+                  {whole === null ? <p>{line ?? t('exchange.gone', { key })}</p> : <Fields whole={whole} />}
                   {isOpen && whole !== null && (
                     <Checkbox
                       onChange={({ target }) =>
@@ -58,10 +68,11 @@ export function Summary({ one, onClose }: { one: ReturnsOf<typeof getExchange>['
               {items.length < count && <p className="quiet">{t('exchange.samples', { count: items.length })}</p>}
             </section>
           ))}
-          {isOpen && one.isMine && <p className="quiet">{t('exchange.another')}</p>}
+          {isOpen && !isNext && <p className="quiet">{t(one.isMine ? 'exchange.another' : 'exchange.earlier')}</p>}
+          {keptBack.length > 0 && <p role="status">{t('exchange.keptBack', { count: keptBack.length })}</p>}
           {isOpen && (
             <div className="buttons">
-              {!one.isMine && (
+              {isNext && (
                 <Button
                   type="primary"
                   disabled={keptBack.length > 0}

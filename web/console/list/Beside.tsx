@@ -14,11 +14,13 @@ export function Beside({ list, record, onClose }: BesideProps) {
   const t = useT()
   const whole = useRef<HTMLDivElement>(null)
   const open = record !== null
+  const key = record?.key
 
-  // Whoever comes from 今天 goes on with the keys in the record, and not at the top of the page.
+  // Whoever comes from 今天, or is led to the next record, goes on with the keys in the record, and not at the top of the page.
   useEffect(() => {
-    if (open && document.activeElement === document.body) whole.current?.querySelector<HTMLElement>('.beside-record h2')?.focus()
-  }, [open])
+    if (key !== undefined && document.activeElement === document.body)
+      whole.current?.querySelector<HTMLElement>('.beside-record h2')?.focus()
+  }, [key])
 
   function close() {
     onClose()

@@ -83,11 +83,12 @@ export async function byDisc(zones: Zones, from: Zone): Promise<void> {
   await fromToday(approving, '去审批')
   for (const [n, { number }] of made.entries()) {
     const row = approving.locator('.exchange-row', { hasText: `第 ${number} 号包` })
-    if (n > 0) await row.getByRole('button').click()
-    await button(approving, '批准带出').waitFor()
+    await approving
+      .getByRole('complementary', { name: `第 ${number} 号包` })
+      .getByRole('button', { name: '批准带出' })
+      .waitFor()
     if (n === 0) await inBothThemes(approving, `exchange-approving-${from}`)
     await button(approving, '批准带出').click()
-    await button(approving, '批准带出').waitFor({ state: 'detached' })
     await receiving.getByLabel('导入交换包或回执').setInputFiles(await download(approving, row.getByRole('button', { name: /下 ?载/ })))
     await receiving.getByText(`已收齐到第 ${number} 号包`).waitFor()
   }
