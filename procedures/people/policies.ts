@@ -2,7 +2,7 @@
  * What the holder of a talent card may claim, and why. Every policy here is an EXAMPLE: that such cards carry services is common knowledge (domain.md §8.3),
  * but no document was at hand for what they are or who gets them. An office puts its own here, each with its `source`.
  */
-import { addMonths, type Sentence } from '#rules'
+import { addMonths, dated, type Sentence } from '#rules'
 import { say, type TimeRule } from '../procedure.ts'
 import type { Track } from './tracks.ts'
 
@@ -101,10 +101,8 @@ export function matchPolicy({ needs }: Policy, { track, age, since }: Holder, on
     ])
   if (needs.months !== undefined) {
     const last = addMonths(since, needs.months)
-    found.push([
-      on <= last,
-      say(`限领卡后${needs.months}个月内，到${last}为止。`, `Within ${needs.months} months of the card, until ${last}.`),
-    ])
+    const { zh, en } = dated(last)
+    found.push([on <= last, say(`限领卡后${needs.months}个月内，到${zh}为止。`, `Within ${needs.months} months of the card, until ${en}.`)])
   }
   if (found.length === 0) return { holds: true, why: say('持卡人都可以享受。', 'For everybody who holds the card.') }
   const holds = found.every(([each]) => each)

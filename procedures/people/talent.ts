@@ -233,7 +233,7 @@ export const talent = procedure({
       words: { zh: '推荐', en: 'Recommend' },
       from: 'APPLIED',
       by: 'employer',
-      to: [{ when: 'answers.three', to: 'JUDGED' }, { to: 'COUNTY' }],
+      to: [{ when: 'answers.three == false', to: 'COUNTY' }, { to: 'JUDGED' }],
       form: 'recommendation',
     },
     decline: { words: { zh: '不推荐', en: 'Do not recommend' }, from: 'APPLIED', by: 'employer', to: 'NOT_BACKED', form: 'reason' },
@@ -352,6 +352,14 @@ export const talent = procedure({
       anytime: true,
     },
     askFirst: { words: { zh: '满一年，请单位报情况', en: 'A year has passed' }, from: 'AWARDED', by: 'machine', to: 'YEAR' },
+    // Before `askYear`: the guide tells the first step of each state, and would go round for ever.
+    endFull: {
+      words: { zh: '支持期满', en: 'The support has ended' },
+      from: 'SUPPORTED',
+      by: 'machine',
+      to: 'LAST',
+      notBefore: { after: 'award', time: 'TALENT-TERM.full' },
+    },
     askYear: {
       words: { zh: '又满一年，请单位报情况', en: 'Another year has passed' },
       from: 'SUPPORTED',
@@ -360,13 +368,6 @@ export const talent = procedure({
       most: 9,
     },
     follow: { words: { zh: '报年度情况', en: 'Report the year' }, from: 'YEAR', by: 'employer', to: 'SUPPORTED', form: 'year' },
-    endFull: {
-      words: { zh: '支持期满', en: 'The support has ended' },
-      from: 'SUPPORTED',
-      by: 'machine',
-      to: 'LAST',
-      notBefore: { after: 'award', time: 'TALENT-TERM.full' },
-    },
     conclude: { words: { zh: '报期末情况', en: 'Report the whole term' }, from: 'LAST', by: 'employer', to: 'COMPLETED', form: 'year' },
     stop: {
       words: { zh: '停止支持', en: 'Stop the support' },

@@ -137,16 +137,16 @@ function Opened({ caseId, of }: { caseId: string; of: string | null }) {
           file={shown.file}
           afterwards={
             <Suspense>
+              {of === null && whole.procedure === 'talent' && whole.certified && whole.end === null && (
+                <Link href="/talent" className="button outline wide">
+                  {t('mobile.services.byCard')}
+                </Link>
+              )}
               {of === null && whole.organisationId === null && whole.end !== null && <RateOwn caseId={caseId} />}
               {of !== null && whole.procedure === 'election' && <ElectionPart organisationId={of} whole={whole} PlaceLink={PlaceLink} />}
             </Suspense>
           }
         >
-          {of === null && whole.procedure === 'talent' && whole.certified && whole.end === null && (
-            <Link href="/talent" className="button wide">
-              {t('mobile.services.byCard')}
-            </Link>
-          )}
           <QuietSteps whole={whole} shown={shown} stepAt={here} />
         </CaseStands>
       )}

@@ -80,6 +80,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
           </p>
         ))}
         {isOwn && whole.procedure === 'transfer' && whole.state === 'ACCEPTED' && <p className="lead">{t('mobile.members.report')}</p>}
+        {isOwn && whole.procedure === 'talent' && whole.state === 'INSIDE' && <p>{t('mobile.services.judged')}</p>}
         {facts.length > 0 && <Facts rows={facts} />}
         {steps
           .filter(({ quiet }) => !quiet)
