@@ -23,8 +23,10 @@ export function TodayPage() {
   const language = useLanguage()
   const may = useMay()
   const today = useToday()
-  const { post } = useSession()
+  const { me, post } = useSession()
   const reads = post !== null && may('read:organisation')
+  // Who has one post cannot change it.
+  const note = may('run:system') ? 'console.today.machine' : post ? me.posts.length > 1 && 'console.noDomain' : 'console.noPost'
   return (
     <div className="page today reading">
       <p className="quiet">
@@ -38,9 +40,7 @@ export function TodayPage() {
       )}
       {reads && !may('write:gathering') && may('read:duty') && <Below organisationId={post.organisationId} />}
       {reads && may('read:gathering') && <NextDays organisationId={post.organisationId} />}
-      {!reads && !may('read:audit') && !may('grant:post') && !may('handle:case') && (
-        <p className="note">{t(may('run:system') ? 'console.today.machine' : post ? 'console.noDomain' : 'console.noPost')}</p>
-      )}
+      {!reads && !may('read:audit') && !may('grant:post') && !may('handle:case') && note !== false && <p className="note">{t(note)}</p>}
     </div>
   )
 }
