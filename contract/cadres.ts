@@ -78,7 +78,7 @@ export const putCadre = operation({
   access: keeping,
   body: z.strictObject({ name: line(50), sex: z.enum(sexes), memberId: Id.nullable().default(null), version: Version.optional() }),
   returns: Cadre,
-  fails: ['ID_TAKEN', 'STALE_VERSION', 'OWN_FILE', 'HAS_FILE'],
+  fails: ['ID_TAKEN', 'STALE_VERSION', 'OWN_FILE', 'HAS_FILE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const getCadre = operation({

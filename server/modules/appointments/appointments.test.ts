@@ -161,7 +161,7 @@ test('to read a case is a look at its file, and so is a motion that is refused f
 })
 
 test('one officer neither fills a position beyond its places nor raises them', async () => {
-  const { unitId, chief } = await plantBureau(officer, office, '民政局')
+  const { unitId, chief } = await plantBureau(officer, office, '医保局')
   await cadre('周建华', 'TOWNSHIP_CHIEF', chief)
   await expect(cadre('吴永强', 'TOWNSHIP_CHIEF', chief)).rejects.toThrow('AGREEMENT_NEEDED')
   const body = { name: '局长', level: 'TOWNSHIP_CHIEF', places: 2, reportsTo: null, leads: true, guarded: false, version: 1 } as const
@@ -313,9 +313,20 @@ test('from the motion to the end of probation, with a late disc and an objection
 })
 
 test('nobody inspects alone', async () => {
-  const { chief } = await plantBureau(officer, office, '气象局')
+  const { chief } = await plantBureau(officer, office, '信访局')
   const running = await begin(officer, motion(await cadre('段云'), chief))
   await take(officer, running, 'recommend', usual(today).recommend)
   for (const team of ['陈思远', '陈思远、', '陈思远，陈思远'])
     expect(await refused(officer, running, 'inspect', { ...usual(today).inspect, team })).toContain('body.answers.team')
+})
+
+test('a motion or a step that is sent again shows the case as it is now, so it is a look', async () => {
+  const asked = motion(await cadre('段永康'), (await plantBureau(officer, office, '地震局')).chief)
+  const step = await stepIn(officer, await begin(officer, asked), 'recommend', usual(today).recommend)
+  await officer.call(takeStep, step)
+  const looks = async () => (await head.call(listFileLooks, { params: params(), query: { q: '段永康' } })).items.length
+  const before = await looks()
+  await officer.call(openCase, asked)
+  await officer.call(takeStep, step)
+  expect(await looks()).toBe(before + 2)
 })

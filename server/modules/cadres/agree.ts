@@ -20,3 +20,11 @@ export async function askHead(ctx: Context, services: Services, office: Node, ca
 /** The same, but a head does it alone. */
 export const needsHead: typeof askHead = (ctx, ...rest) =>
   holds(ctx.post.role, 'decide:personnel', true) ? Promise.resolve() : askHead(ctx, ...rest)
+
+/** @returns whether somebody so called is a head of this office, who is then kept from their file and from those of their kin */
+export async function knowHeads(ctx: Context, office: Node): Promise<(who: { name: unknown; memberId?: string | null }) => boolean> {
+  const heads = await ctx.query(sql<{ name: string; subjectId: string | null }>`
+    select a.name, a.subject_id from platform.post p join platform.account a on a.id = p.account_id
+    where p.node_id = ${office.id} and p.role = 'PERSONNEL_HEAD' and coalesce(p.until_day >= platform.today(), true)`)
+  return ({ name, memberId }) => heads.some((head) => head.name === name || (head.subjectId !== null && head.subjectId === memberId))
+}

@@ -2,11 +2,13 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as cadres from '#contract/cadres'
+import type { BodyIn } from '#contract/operation'
 import type { Purpose } from '#contract/personnel'
 import { decideAgreement, listAgreements } from '#contract/agreements'
 import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
 import { setClock, sql } from '#platform'
+import { plantBureau } from '../../test/appointments.ts'
 import { openFile, writeFact } from '../../test/cadres.ts'
 
 let home: OpenTestHouse
@@ -146,7 +148,84 @@ test('what a move is judged by is mended alone on its day; after that a head of 
 
 test('to write the head into a file as kin hides no look from them', async () => {
   const file = await fileOf('钱进')
-  await writeFact(officer, file, { kind: 'KIN', from, answers: { relation: '表姐', name: '罗文英' } })
+  await writeFact(head, file, { kind: 'KIN', from, answers: { relation: '表姐', name: '罗文英' } })
   await read(officer, file)
   expect((await head.call(cadres.listFileLooks, { params: office, query: { q: '钱进' } })).items).toHaveLength(1)
+})
+
+const waits = { code: 'AGREEMENT_NEEDED' }
+type Address = Awaited<ReturnType<typeof fileOf>>
+/** What becomes of a fact that the officer adds. */
+const adding = async (file: Address, body: BodyIn<typeof cadres.putFact>) =>
+  (await officer.ask(cadres.putFact, { params: { ...file, factId: randomUUID() }, body })).status === 200 ? 'alone' : 'two'
+
+test('no officer alone gives a file another name, or makes a head its kin: either would shut the head out', async () => {
+  const [fresh, kept, heads] = [await fileOf('郑杰'), await fileOf('郑斌'), await fileOf('罗文英')]
+  await writeFact(head, kept, particulars)
+  const naming = (params: Address, name: string, version = 1) => ({ params, body: { name, sex: 'MALE', version } }) as const
+  const kin = (name: string, kinId: string | null = null) => ({ kind: 'KIN', from, kinId, answers: { relation: '表亲', name } }) as const
+  expect
+    .soft([await adding(kept, kin('罗文英')), await adding(kept, kin('罗姐', heads.cadreId)), await adding(heads, kin('郑斌'))])
+    .toEqual(['two', 'two', 'two'])
+  expect(await adding(heads, kin('罗小山'))).toBe('alone')
+  await officer.call(cadres.putCadre, naming(fresh, '郑捷'))
+  expect(await officer.refusal(cadres.putCadre, naming(fresh, '罗文英', 2))).toMatchObject(waits)
+  expect((await officer.refusal(cadres.putCadre, naming(kept, '郑彬'))).detail).toContain('郑斌，男 → 郑彬，男')
+})
+
+test('what is added to a settled file gives nobody years, an office, a grade or 优秀 by one hand', async () => {
+  const [cadre, recruit] = [await fileOf('冯岩'), await fileOf('冯雪')]
+  const held = (level: string, until: string | null) =>
+    ({ kind: 'OFFICE', from: '2010-01-01', until, answers: { title: '某职', level } }) as const
+  const assessed = (year: string, outcome: string) => ({ kind: 'ASSESSMENT', from, answers: { of: 'YEAR', year, outcome } }) as const
+  await writeFact(head, cadre, { ...held('TOWNSHIP_DEPUTY', null), from })
+  await writeFact(head, recruit, { kind: 'REGISTRATION', from, answers: { way: 'RECRUITED' } })
+  expect([
+    await adding(cadre, held('TOWNSHIP_DEPUTY', '2019-12-31')),
+    await adding(cadre, assessed('2024', 'EXCELLENT')),
+    await adding(recruit, { kind: 'GRADE', from, answers: { grade: 'CLERK_1' } }),
+    await adding(recruit, held('TOWNSHIP_CHIEF', null)),
+  ]).toEqual(['two', 'two', 'two', 'two'])
+  expect([
+    await adding(cadre, held('STAFF', '2019-12-31')),
+    await adding(cadre, assessed('2024', 'COMPETENT')),
+    await adding(recruit, held('STAFF', null)),
+  ]).toEqual(['alone', 'alone', 'alone'])
+})
+
+test('a colleague’s entry does not become one’s own by mending it, and where somebody comes from is changed by two', async () => {
+  const answers = { ...particulars.answers, nativePlace: '金平' }
+  const params = await writeFact(head, await fileOf('何平'), { ...particulars, answers })
+  const mending = (more: object, version: number) => ({ params, body: { ...particulars, answers: { ...answers, ...more }, version } })
+  await officer.call(cadres.putFact, mending({ health: '健康' }, 1))
+  for (const more of [{ bornOn: '1985-03-02' }, { nativePlace: '昆明' }])
+    expect(await officer.refusal(cadres.putFact, mending(more, 2))).toMatchObject(waits)
+})
+
+test('the head reads all that would change, and the officer who is told the old wording has looked', async () => {
+  const [file, other] = [await fileOf('曹军'), await fileOf('曹丽')]
+  const wife = { kind: 'KIN', from, answers: { relation: '妻子', name: '王芳' } } as const
+  const params = await writeFact(head, file, wife)
+  const { detail } = await officer.refusal(cadres.putFact, { params, body: { ...wife, kinId: other.cadreId, version: 1 } })
+  expect.soft(detail).toContain('曹丽')
+  await officer.refusal(cadres.strikeFact, { params })
+  const { items } = await head.call(cadres.listFileLooks, { params: office, query: { q: '曹军' } })
+  expect.soft(items.map(({ parts }) => parts)).toEqual([['FAMILY'], ['FAMILY']])
+  const { unitId } = await plantBureau(officer, home.node('甲县委'), '林业局')
+  const body = { name: '林业局', kind: 'INSTITUTION', level: 'TOWNSHIP_CHIEF', establishment: 10, areaCode: null, version: 1 } as const
+  expect((await officer.refusal(cadres.putUnit, { params: { ...office, unitId }, body })).detail).toContain('事业单位')
+})
+
+test('a second unit or position of the same name is more places, and takes a head', async () => {
+  const { unitId } = await plantBureau(officer, home.node('甲县委'), '水务局')
+  const unit = { name: '水务局', kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment: 99, areaCode: null } as const
+  expect(await officer.refusal(cadres.putUnit, { params: { ...office, unitId: randomUUID() }, body: unit })).toMatchObject(waits)
+  const twin = {
+    params: { ...office, unitId, positionId: randomUUID() },
+    body: { name: '局长', level: 'TOWNSHIP_CHIEF', places: 1, reportsTo: null, leads: false, guarded: false },
+  } as const
+  expect(await officer.refusal(cadres.putPosition, twin)).toMatchObject(waits)
+  const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('水务局局长'))
+  await head.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } })
+  await officer.call(cadres.putPosition, twin)
 })

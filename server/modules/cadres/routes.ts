@@ -2,15 +2,14 @@ import * as contract from '#contract/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import { done, handle, type Handled, type Services } from '#platform'
 import { factForms } from '#procedures/intranet'
-import { putFile } from './file.ts'
 import { listLooks, look } from './look.ts'
 import { endOpening, listOpenings, openSealed } from './sealed.ts'
 import { putPosition, putUnit, unitsOf } from './units.ts'
-import { putFact, strikeFact } from './write.ts'
+import { putCadre, putFact, strikeFact } from './write.ts'
 
 export const routes = (services: Services): Handled[] => [
   handle(contract.getFactForms, () => Promise.resolve(factForms as ReturnsOf<typeof contract.getFactForms>)),
-  handle(contract.putCadre, (ctx, { node, params, body }) => putFile(ctx, node, params.cadreId, body)),
+  handle(contract.putCadre, (ctx, call) => putCadre(ctx, services, call)),
   handle(contract.getCadre, (ctx, { node, params, query }) => look(ctx, services, node, params.cadreId, query.purpose)),
   handle(contract.putFact, (ctx, call) => putFact(ctx, services, call)),
   handle(contract.strikeFact, (ctx, call) => done(strikeFact(ctx, services, call))),

@@ -1,6 +1,6 @@
 /** What is written into files by hand. */
 import * as contract from '#contract/cadres'
-import { type FactKind, factKinds, partOf } from '#contract/personnel'
+import { factKinds, partOf, sexes } from '#contract/personnel'
 import {
   type Call,
   cannot,
@@ -19,39 +19,26 @@ import {
 import { amiss, given } from '#procedures'
 import { factForms } from '#procedures/intranet'
 import { dayOf } from '#rules'
-import { needsHead } from './agree.ts'
-import { type Fact, factColumns, getFile, keepWording, writer } from './file.ts'
-import { findOpening } from './look.ts'
+import { knowHeads, needsHead } from './agree.ts'
+import { type Cadre, type Fact, factColumns, filesOf, getFile, keepWording, putFile, writer } from './file.ts'
+import { findOpening, look } from './look.ts'
+import { keepsParticulars, outdoes, type Said, weighty } from './weighty.ts'
 
 type Kept = Fact & { decided: boolean; isSettled: boolean; sealed: Buffer | null }
-type Said = Pick<Fact, 'cadreId' | 'kind' | 'from' | 'until' | 'answers' | 'positionId'>
 
-/** A fact is settled unless the caller has written it by hand today. */
+/** A fact is settled unless the caller, and nobody else, has written it by hand today. */
 const keptFacts = (ctx: Context, { county }: Node, which: RawBuilder<unknown>) =>
   ctx.query(sql<Kept>`
-    select ${factColumns}, decided, decided or written_on < platform.today() or by_name <> ${writer(ctx)} as is_settled, answers_sealed as sealed
-    from cadres.fact where county = ${county} and ${which} for update`)
+    select ${factColumns}, decided, answers_sealed as sealed, decided or written_on < platform.today() or by_name <> ${writer(ctx)} or exists (
+      select from cadres.wording w where w.county = f.county and w.fact_id = f.id and w.was ->> 'by_name' <> ${writer(ctx)}) as is_settled
+    from cadres.fact f where county = ${county} and ${which} for update`)
 
 async function mustBeOpen(ctx: Context, office: Node, { kind, cadreId }: Kept): Promise<void> {
   if (partOf[kind] === 'SEALED' && (await findOpening(ctx, office, cadreId)) === undefined)
     throw cannot('SEALED', '这一项已密封，请先申请开启。', 'This is sealed: ask for it to be opened first.')
 }
 
-/** What appointments and promotions are judged by. */
-const weighty: readonly FactKind[] = ['PARTICULARS', 'OFFICE', 'GRADE', 'REGISTRATION', 'ASSESSMENT', 'SANCTION', 'KIN']
 const isGuarded = ({ kind, decided, isSettled }: Kept) => decided || (isSettled && weighty.includes(kind))
-
-/** Of the particulars, only these days are guarded, and only once they are known. */
-const keepsAges = (old: Said, now: Said) =>
-  ['bornOn', 'joinedOn', 'workingSince'].every((day) => [undefined, now.answers[day]].includes(old.answers[day]))
-
-/** Would the new fact count instead of the old one of its kind, though that stays as it is? */
-function outdoes(now: Said, old: Said, today: string): boolean {
-  if (now.kind === 'PARTICULARS') return !keepsAges(old, now)
-  if (now.kind === 'ASSESSMENT') return ['of', 'year'].every((key) => old.answers[key] === now.answers[key])
-  if (now.kind === 'OFFICE') return (now.until ?? today) >= today
-  return ['GRADE', 'REGISTRATION'].includes(now.kind) && now.from <= (old.until ?? now.from) && old.from <= (now.until ?? old.from)
-}
 
 async function overfills(ctx: Context, office: Node, id: string, { positionId, until }: Said): Promise<boolean> {
   if (positionId === null || (until !== null && until < dayOf(ctx.now))) return false
@@ -63,23 +50,83 @@ async function overfills(ctx: Context, office: Node, id: string, { positionId, u
   return (await ctx.find(full)) !== undefined
 }
 
+/** Would it make a head kin to a file, and so keep them from it and from its cases? */
+async function shutsHeadOut(ctx: Context, office: Node, { kind, cadreId, kinId, answers: { name } }: Said): Promise<boolean> {
+  if (kind !== 'KIN') return false
+  const [isHead, files] = [await knowHeads(ctx, office), await filesOf(ctx, office)]
+  const kin = files.filter((file) => file.id === kinId || file.name === name)
+  return isHead({ name }) || kin.some(isHead) || (kin.length > 0 && files.some((file) => file.id === cadreId && isHead(file)))
+}
+
 /** An officer adds to a file alone. To change what it is judged by takes a head. */
 async function takesHead(ctx: Context, office: Node, id: string, before: Kept | undefined, now: Said): Promise<boolean> {
-  if (before !== undefined && isGuarded(before) && (before.decided || now.kind !== 'PARTICULARS' || !keepsAges(before, now))) return true
-  const others = await keptFacts(ctx, office, sql`cadre_id = ${now.cadreId} and kind = ${now.kind} and id <> ${id}`)
-  return others.some((old) => isGuarded(old) && outdoes(now, old, dayOf(ctx.now))) || overfills(ctx, office, id, now)
+  if (before !== undefined && isGuarded(before) && (before.decided || now.kind !== 'PARTICULARS' || !keepsParticulars(before, now)))
+    return true
+  const others = await keptFacts(ctx, office, sql`cadre_id = ${now.cadreId} and id <> ${id}`)
+  if (others.some((old) => isGuarded(old) && outdoes(now, old, dayOf(ctx.now)))) return true
+  return (await shutsHeadOut(ctx, office, now)) || overfills(ctx, office, id, now)
 }
 
-/** A fact as the head who is asked reads it. */
-function inWords({ kind, from, until, answers }: Said, language: keyof Sentence): string {
+/** A fact as the head who is asked reads it, with whatever it is linked to. */
+async function inWords(ctx: Context, { county }: Node, fact: Said | undefined): Promise<Sentence> {
+  if (fact === undefined) return { zh: '（无）', en: '(nothing)' }
+  const { kind, from, until, answers, unitId, positionId, kinId } = fact
+  const { linked } = await ctx.get(sql<{ linked: string }>`
+    select concat((select name from cadres.unit where county = ${county} and id = ${unitId}::uuid),
+      (select name from cadres.position where county = ${county} and id = ${positionId}::uuid),
+      (select name from cadres.file where county = ${county} and id = ${kinId}::uuid)) as linked`)
   const form = Object.entries(factForms[kind]).filter(([key]) => answers[key] !== undefined)
-  const said = form.map(([key, { options }]) => options?.[String(answers[key])]?.[language] ?? String(answers[key]))
-  return `${factKinds.words[kind][language]} ${from}–${until ?? ''} ${said.join(' ')}`
+  const say = (language: keyof Sentence, link: string) => {
+    const said = form.map(([key, { options }]) => options?.[String(answers[key])]?.[language] ?? String(answers[key]))
+    return `${factKinds.words[kind][language]} ${from}–${until ?? ''} ${said.join(' ')}${linked && link}`
+  }
+  return { zh: say('zh', `（关联：${linked}）`), en: say('en', ` (linked to ${linked})`) }
 }
 
-function changeInWords(name: string, before: Said | undefined, now: Said | undefined): Sentence {
-  const say = (language: keyof Sentence, none: string) => [before, now].map((one) => (one ? inWords(one, language) : none)).join(' → ')
-  return { zh: `改动${name}的档案：${say('zh', '（无）')}`, en: `Change the file of ${name}: ${say('en', '(nothing)')}` }
+const changeInWords = (name: string, before: Sentence, now: Sentence): Sentence => ({
+  zh: `改动${name}的档案：${before.zh} → ${now.zh}`,
+  en: `Change the file of ${name}: ${before.en} → ${now.en}`,
+})
+
+/** Whoever asks is told what the fact says now, which is a look. */
+async function agreeOnFact(
+  ctx: Context,
+  services: Services,
+  office: Node,
+  { id, name }: Cadre,
+  { before, now, ...wish }: { before: Said | undefined; now?: Said } & Omit<Parameters<typeof needsHead>[4], 'about'>,
+): Promise<void> {
+  const about = changeInWords(name, await inWords(ctx, office, before), await inWords(ctx, office, now))
+  try {
+    await needsHead(ctx, services, office, [id], { ...wish, about })
+  } catch (error) {
+    if (before !== undefined && error instanceof DomainError && error.code === 'AGREEMENT_NEEDED')
+      await look(ctx, services, office, id, 'KEEPING', { only: [partOf[before.kind]] })
+    throw error
+  }
+}
+
+function whoInWords({ name, sex }: Pick<Cadre, 'name' | 'sex'>, also: readonly Sentence[]): Sentence {
+  const all = [{ zh: name, en: name }, sexes.words[sex], ...also]
+  return { zh: all.map(({ zh }) => zh).join('，'), en: all.map(({ en }) => en).join(', ') }
+}
+
+/** Whose file it is decides who is kin and who sees its looks: once something in it is settled, or to make it a head's, that takes a head. */
+export async function putCadre(ctx: Context, services: Services, { node, params, body }: Call<typeof contract.putCadre>): Promise<Cadre> {
+  const { cadreId } = params
+  const { version, ...now } = body
+  const before = version === undefined ? undefined : await getFile(ctx, node, cadreId, true)
+  if (before !== undefined && sentAgain(before, {}, now, version) === undefined) {
+    const isHeads = (await knowHeads(ctx, node))(now)
+    const also = [
+      ...(before.memberId === now.memberId ? [] : [{ zh: '改动对应的党员', en: 'with another link to the roster' }]),
+      ...(isHeads ? [{ zh: '视为负责人本人的档案', en: 'counted as a head’s own file' }] : []),
+    ]
+    const about = changeInWords(before.name, whoInWords(before, []), whoInWords(now, also))
+    if (isHeads || (await keptFacts(ctx, node, sql`cadre_id = ${cadreId}`)).some(({ isSettled }) => isSettled))
+      await needsHead(ctx, services, node, [cadreId], { operation: contract.putCadre, about, asked: { params, body } })
+  }
+  return putFile(ctx, node, cadreId, body)
 }
 
 /** @throws DomainError INVALID naming the field, when the office has no such row */
@@ -96,7 +143,7 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
   const { secrets } = services
   const { cadreId, factId: id } = params
   const { version, kind, from, until, positionId, kinId } = body
-  const { name } = await getFile(ctx, node, cadreId, true)
+  const file = await getFile(ctx, node, cadreId, true)
   const fault = amiss(factForms[kind], body.answers, { today: dayOf(ctx.now) })
   if (fault !== undefined) throw wrong('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
   if (until !== null && until < from) throw wrong('INVALID', 'body.until', '结束日期不能早于开始日期。', 'It cannot end before it begins.')
@@ -124,13 +171,9 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
     return { id, version: before.version }
   if (before === undefined && version !== undefined) throw new DomainError('NOT_FOUND')
   if (before !== undefined) await mustBeOpen(ctx, node, before)
-  const now = { cadreId, kind, from, until, answers, positionId }
+  const now = { cadreId, kind, from, until, answers, unitId, positionId, kinId }
   if (await takesHead(ctx, node, id, before, now))
-    await needsHead(ctx, services, node, [cadreId], {
-      operation: contract.putFact,
-      about: changeInWords(name, before, now),
-      asked: { params, body },
-    })
+    await agreeOnFact(ctx, services, node, file, { before, now, operation: contract.putFact, asked: { params, body } })
   if (before !== undefined) await keepWording(ctx, node, id)
   const said = partOf[kind] === 'SEALED' ? { answers: {}, answersSealed: secrets.seal(JSON.stringify(answers)) } : { answers }
   const row = { ...said, fromDay: from, untilDay: until, unitId, positionId, kinId, byName: writer(ctx) }
@@ -141,16 +184,11 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
 
 /** Twice is once. */
 export async function strikeFact(ctx: Context, services: Services, { node, params }: Call<typeof contract.strikeFact>): Promise<void> {
-  const { name } = await getFile(ctx, node, params.cadreId, true)
+  const file = await getFile(ctx, node, params.cadreId, true)
   const [fact] = await keptFacts(ctx, node, sql`id = ${params.factId}`)
   if (fact?.cadreId !== params.cadreId) return
   await mustBeOpen(ctx, node, fact)
-  if (isGuarded(fact))
-    await needsHead(ctx, services, node, [fact.cadreId], {
-      operation: contract.strikeFact,
-      about: changeInWords(name, fact, undefined),
-      asked: { params },
-    })
+  if (isGuarded(fact)) await agreeOnFact(ctx, services, node, file, { before: fact, operation: contract.strikeFact, asked: { params } })
   await keepWording(ctx, node, fact.id)
   await ctx.query(sql`delete from cadres.fact where county = ${node.county} and id = ${fact.id}`)
   ctx.happened('cadres.fact.struck', node, params.cadreId)

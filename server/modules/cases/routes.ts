@@ -69,6 +69,13 @@ export function routes(services: Services): Handled[] {
   /** One's own case: asked for, or to be done by oneself. */
   const readOwn = (ctx: Context, caseId: string, lock = false) => readWhole(ctx, services, sql`k.id = ${caseId} and ${isOwn(ctx)}`, lock)
 
+  /** What is sent again does nothing, but is answered with the case as it is now. @throws DomainError NOT_FOUND */
+  async function shownAgain(ctx: Context, whole: Whole): Promise<void> {
+    const follows = consequencesOf(whole.procedure)
+    if (await follows?.isApart?.(ctx, whole)) throw new DomainError('NOT_FOUND')
+    await follows?.seen?.(ctx, services, whole)
+  }
+
   /** An organisation writes down something of its own, an agency also something that concerns its place. */
   async function openAt(ctx: Context, node: Node, id: string, sent: BodyOf<typeof contract.openCase>): Promise<Case> {
     const { defined } = formOf(sent)
@@ -78,8 +85,10 @@ export function routes(services: Services): Handled[] {
     if (side === undefined) throw new DomainError('NOT_ALLOWED')
     const opening = areaCode === undefined ? sent : { ...sent, areaCode }
     const about = { id, side, applicantId: null, opening }
-    const whole = (await openedBefore(ctx, services, about)) ?? (await open(ctx, services, { ...about, at: node, organisation }))
+    const before = await openedBefore(ctx, services, about)
+    const whole = before ?? (await open(ctx, services, { ...about, at: node, organisation }))
     if (whole.rows[0]?.nodeId !== node.id) throw new DomainError('ID_TAKEN')
+    if (before !== undefined) await shownAgain(ctx, whole)
     return present(ctx, whole, asOffice(ctx, whole, node, []))
   }
 
@@ -191,6 +200,7 @@ export function routes(services: Services): Handled[] {
     handle(contract.takeStep, async (ctx, { node, params, body }) => {
       const { deviceAt } = body
       const { whole, reader } = await readMeant(ctx, services, node, params.caseId, true)
+      if (whole.rows.some(({ id }) => id === params.entryId)) await shownAgain(ctx, whole)
       const taking = (on: Context) => take(on, services, whole, reader, params.entryId, body, node)
       return present(
         ctx,

@@ -116,6 +116,8 @@ describe('the tree and the roster', () => {
     await expect(arriving('乙县委', { parentId: id, path: `${path}${county.path.slice(top.path.length)}` })).rejects.toMatchObject({
       code: 'REFUSED',
     })
+    // Nor into another county, by which its files are found and its quotas go.
+    await expect(arriving('乙县委', { county: '530000' })).rejects.toMatchObject({ code: 'REFUSED' })
     // Its superior is still on the way.
     expect(isAtTop({ ...county, parentId: null })).toBe(false)
   })

@@ -142,7 +142,7 @@ test('exchange and resignation change the statistics from their day on; a leader
     params: seat,
     body: { name: '局长', level: 'TOWNSHIP_CHIEF', places: 1, reportsTo: null, leads: true, guarded: false },
   })
-  await writeFact(officer, ofFile(leader), {
+  await writeFact(head, ofFile(leader), {
     kind: 'OFFICE',
     from: '2025-01-01',
     positionId: seat.positionId,
@@ -193,7 +193,7 @@ test('nobody sees or decides what concerns a relative, and another office nothin
   await on('2026-07-01')
   const unit = await unitOf('司法局', 5)
   const person = await servant('杨柳', unit)
-  await writeFact(officer, ofFile(person), { kind: 'KIN', from: '2020-01-01', answers: { relation: '母亲', name: '罗文英' } })
+  await writeFact(head, ofFile(person), { kind: 'KIN', from: '2020-01-01', answers: { relation: '母亲', name: '罗文英' } })
   const caseId = await ask('grade-promotion', promotion(person))
   expect((await head.refusal(cases.getCase, { params: { ...params, caseId } })).code).toBe('NOT_FOUND')
   expect((await head.call(servants.listServants, { params, query: { unitId: unit.entryId } })).items).toEqual([])
