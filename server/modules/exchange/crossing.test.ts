@@ -1,6 +1,7 @@
 /** What crosses: the tree and the roster in, a notice out, and its days back. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { getExchange, makePackage, unpackPackage } from '#contract/exchange'
 import { getMember, listMembers, putMember, transferMember } from '#contract/members'
 import { getOrganisation, putChange } from '#contract/organisations'
 import type { BodyIn } from '#contract/operation'
@@ -11,7 +12,7 @@ import { copiesOf, keepCopy } from '#organisations'
 import { setClock, sql } from '#platform'
 import { dayOf } from '#rules'
 import { agreed } from '../../test/agreed.ts'
-import { carry, pair } from '../../test/exchange.ts'
+import { carry, officersOf, pair } from '../../test/exchange.ts'
 import { memberBody } from '../../test/membership.ts'
 import { sendRosters } from '../../test/roster.ts'
 import { noticesShown, release, shownSince, withdrawNotice } from './notice.ts'
@@ -186,4 +187,16 @@ describe('a notice', () => {
     await carry(inner, outer)
     expect(await titlesOn('2026-03-16')).toEqual([])
   })
+})
+
+test('a withdrawal that is kept back is shown as one', async () => {
+  const [{ maker, approver }, { services }] = [await officersOf(inner), inner.house]
+  const [id, params] = [randomUUID(), { packageId: randomUUID() }]
+  await inner.inside(async (ctx) => {
+    await release(ctx, services, { id, ...at('甲县委'), title: '公示', text: '李明。', fromOn: '2026-03-02', untilOn: '2026-03-09' })
+    await withdrawNotice(ctx, services, id)
+  })
+  await maker.call(makePackage, { params, body: {} })
+  await maker.call(unpackPackage, { params, body: { keptBack: [{ stream: 'notice', key: id }] } })
+  expect((await approver.call(getExchange)).keptBack.find(({ key }) => key === id)?.line).toContain('撤回')
 })
