@@ -74,8 +74,8 @@ export const getExchange = operation({
     /** A card that waits for a second person. */
     offered: z.object({ by: z.string(), isMine: z.boolean() }).nullable(),
     waiting: z.array(Count),
-    /** What somebody did not let leave. */
-    keptBack: z.array(z.object({ stream: z.string(), key: z.string(), words: Sentence, line: z.string(), by: z.string() })),
+    /** What somebody did not let leave; a deletion has no line. */
+    keptBack: z.array(z.object({ stream: z.string(), key: z.string(), words: Sentence, line: z.string().nullable(), by: z.string() })),
     /** All that are not known to have arrived, and the latest of the others. */
     packages: z.array(Package),
     /** The newest that has arrived, those missing before it, and the eight characters that say up to which all are here. */

@@ -4,13 +4,14 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { innerOperations } from '#contract/intranet'
 import { innerProcedures } from '#procedures/intranet'
-import law from '../../rules/intranet.json' with { type: 'json' }
 import { innerModules } from '../intranet.ts'
 import { filesBelow } from './imports.ts'
 
 export const home = fileURLToPath(new URL('../..', import.meta.url))
 
 export const innerTables = innerModules.flatMap(({ tables }) => tables.map(({ table }) => table))
+
+const law = JSON.parse(readFileSync(join(home, 'rules/intranet.json'), 'utf8')) as { rules: { id: string }[] }
 
 /** Names that are the intranet's alone, as they would stand in a text. */
 const names = [

@@ -1,4 +1,5 @@
 /** The office face: organisation tree on the left, one page of the selected organisation in the middle, the record beside it. */
+import { type ComponentType, Fragment, type ReactNode } from 'react'
 import { holds } from '#contract/roles'
 import { LocalRules } from '../shared/localRules.ts'
 import { SessionGate } from '../shared/session.tsx'
@@ -14,14 +15,17 @@ import { Undoing } from './frame/undo.tsx'
 import './narrow.css'
 import './print.css'
 
-export function Console() {
+/** @param around what another build puts around all pages, once somebody is signed in */
+export function Console({ around: Around = Fragment }: { around?: ComponentType<{ children: ReactNode }> }) {
   return (
     <Looks>
       <SessionGate face="console" prefers={(post) => holds(post.role, 'read:organisation')}>
         <LocalRules />
         {isCounter() && <Keeping />}
         <Undoing>
-          <Frame />
+          <Around>
+            <Frame />
+          </Around>
         </Undoing>
       </SessionGate>
     </Looks>

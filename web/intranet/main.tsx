@@ -5,6 +5,7 @@ import zhConsole from '../shared/i18n/zh/console.json'
 import zhShared from '../shared/i18n/zh/shared.json'
 import { startFace } from '../shared/start.tsx'
 import './pages.ts'
+import { Watermarked } from './rights/Watermark.tsx'
 
 void startFace({
   name: 'console',
@@ -13,5 +14,5 @@ void startFace({
     shared: (await import('../shared/i18n/en/shared.json')).default,
     console: (await import('../shared/i18n/en/console.json')).default,
   }),
-  page: <Console />,
+  page: <Console around={Watermarked} />,
 })

@@ -119,6 +119,7 @@ describe('the tree and the roster', () => {
     })
     // Nor into another county, by which its files are found and its quotas go.
     await expect(arriving('乙县委', { county: '530000' })).rejects.toMatchObject({ code: 'REFUSED' })
+    await expect(arriving('乙县委', { dissolvedOn: '2026-01-01' })).rejects.toMatchObject({ code: 'REFUSED' })
     // Its superior is still on the way.
     expect(isAtTop({ ...county, parentId: null })).toBe(false)
   })

@@ -14,7 +14,7 @@ import { isPaired, send, type Stream } from './streams.ts'
 
 const Roster = OrganisationCopy.extend({ members: z.array(MemberCopy) })
 
-/** Posts of the intranet hang on the tree. So no organisation takes the path of another, the top stays what it is, and none with a post comes under others or into another county. */
+/** Posts of the intranet hang on the tree. So no organisation takes the path of another, the top stays what it is, and none with a post ends, or comes under others or into another county. */
 async function mustFit(ctx: Context, id: string, copy: z.output<typeof OrganisationCopy>): Promise<void> {
   const known = await ctx.find(sql<Pick<Node, 'parentId' | 'path' | 'kind' | 'county'>>`
     select parent_id, path, kind, county from organisations.organisation where id = ${id}`)
@@ -27,11 +27,12 @@ async function mustFit(ctx: Context, id: string, copy: z.output<typeof Organisat
       'No act in the extranet changes the tree in this way, so it was not entered. Tell the security administrator.',
     )
   const held = sql`select from platform.post where node_id = ${id} and coalesce(until_day >= platform.today(), true) limit 1`
-  if (known !== undefined && (known.path !== copy.path || known.county !== copy.county) && (await ctx.find(held)) !== undefined)
+  const changes = known !== undefined && (known.path !== copy.path || known.county !== copy.county || copy.dissolvedOn !== null)
+  if (changes && (await ctx.find(held)) !== undefined)
     throw cannot(
       'REFUSED',
-      '这个组织换了上级或所在县，而内网有人在这里任岗。请安全管理员核实后结束这些岗位，再重试，然后重新授予。',
-      'It has another superior or county, and posts of the intranet stand at it. A security administrator checks that and ends them; then try again, and grant them anew.',
+      '这个组织撤销了，或换了上级、所在县，而内网有人在这里任岗。请安全管理员核实后结束这些岗位，再重试，然后重新授予。',
+      'It is dissolved, or has another superior or county, and posts of the intranet stand at it. A security administrator checks that and ends them; then try again, and grant them anew.',
     )
 }
 

@@ -53,7 +53,7 @@ export async function exchangeOf(ctx: Context, { zone, secrets }: Services): Pro
     keptBack: kept.map(({ valueSealed, ...one }) => ({
       ...one,
       words: wordsOf(one.stream),
-      line: lineOf(one.stream, JSON.parse(secrets.open(valueSealed))) ?? `撤回 ${one.key}（对方那里仍然有效）`,
+      line: lineOf(one.stream, JSON.parse(secrets.open(valueSealed))),
     })),
     packages: await listPackages(ctx, link),
     newest,

@@ -34,8 +34,10 @@ const filesIn = (answers: Answers): string[] =>
 /** What a case tells of a file is a look at it, and its paper an export. @returns the watermark */
 async function recorded(ctx: Context, services: Services, office: Node, answers: Answers, paper?: string): Promise<string> {
   if (answers['person'] === undefined) return exported(ctx, office, 'GRADE', ['CONDUCT'], paper ?? null)
-  const more = { only: ['BASIC', 'CAREER', 'CONDUCT'] as const, paper }
-  return (await look(ctx, services, office, idIn(answers, 'person'), 'GRADE', more)).watermark
+  // Whoever comes into a unit is checked for kin there, as for an appointment.
+  const moves = answers['unit'] !== undefined
+  const only = ['BASIC', 'CAREER', 'CONDUCT', ...(moves ? (['FAMILY'] as const) : [])] as const
+  return (await look(ctx, services, office, idIn(answers, 'person'), moves ? 'APPOINTMENT' : 'GRADE', { only, paper })).watermark
 }
 
 async function officeOf(ctx: Context, organisationId: string | null): Promise<Node> {

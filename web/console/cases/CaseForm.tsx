@@ -19,6 +19,7 @@ import {
 import type { Problem } from '../../shared/client.ts'
 import { phoneIn } from '../../shared/digits.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
+import { optionsInOrder } from '../../shared/options.ts'
 import { shownAs, typed, yearsAround } from '../../shared/cases/typed.ts'
 import { Choice } from '../field/Choice.tsx'
 import { useDraft } from '../field/draft.ts'
@@ -133,7 +134,7 @@ export function Control({ code, name, organisationId = '', field: { type, long, 
   const say = useSay()
   const t = useT()
   const today = useToday()
-  const listed = Object.entries(options).map(([key, words]) => ({ value: key, label: say(words) }))
+  const listed = optionsInOrder(options).map(([key, words]) => ({ value: key, label: say(words) }))
   if (type === 'person') return <PersonControl value={value as Person | undefined} onChange={onChange} />
   if (type === 'entry') return <EntryField {...rest} code={code} name={name} value={value as Chosen | undefined} onEntry={onChange} />
   if (type === 'files') return <Files files={(value ?? []) as Attached[]} onFiles={onChange} />

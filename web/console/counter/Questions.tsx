@@ -15,6 +15,7 @@ import {
 } from '#procedures'
 import type { Problem } from '../../shared/client.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
+import { optionsInOrder } from '../../shared/options.ts'
 import { Control } from '../cases/CaseForm.tsx'
 import { Field, Refusal } from '../field/Field.tsx'
 import { useSaveKey } from '../field/first.ts'
@@ -137,7 +138,7 @@ function Asked({ code, name, field, wrong, value, onChange }: AskedProps) {
   const listed =
     type === 'yes/no'
       ? [true, false].map((each) => ({ value: each, label: t(each ? 'shared.answer.yes' : 'shared.answer.no') }))
-      : Object.entries(options).map(([key, called]) => ({ value: key, label: say(called) }))
+      : optionsInOrder(options).map(([key, called]) => ({ value: key, label: say(called) }))
   const group =
     type === 'person' ? (
       <Card label={label} value={value as Person | undefined} onChange={onChange} />

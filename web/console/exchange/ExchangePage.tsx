@@ -106,7 +106,7 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
         <div className="exchange-row" key={stream + key}>
           <Mark tone="late">{t('exchange.keptBy', { by })}</Mark>
           <span className="quiet">
-            {t(words)} {line}
+            {t(words)} {line ?? t('exchange.gone', { key })}
           </span>
           <Button onClick={() => quietly(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
         </div>

@@ -32,6 +32,7 @@ async function take(desk: Page, step: string, answers: Answers, then: string): P
   await fill(form, answers)
   await form.getByRole('button', { name: step }).click()
   await desk.getByText(`选拔任用 · ${then}`).waitFor()
+  await desk.locator('.watermark [data-text^=陈思远], .watermark [data-text^=罗文英]').first().waitFor()
 }
 
 /** Tried out, moved, recommended, inspected, decided and released. Then carry a disc out, and one back. */

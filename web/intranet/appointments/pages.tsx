@@ -16,7 +16,7 @@ import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
-import { Watermark } from '../rights/rights.tsx'
+import { Watermark } from '../rights/Watermark.tsx'
 
 export const Appointments = () => <Work only="cadre-appointment" Above={ApprovalForm} />
 export const Journeys = () => <Work only="cadre-travel" />

@@ -16,7 +16,6 @@ import type { Column } from '../../console/list/Rows.tsx'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation, usePages } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
-import { Viewer } from './Viewer.tsx'
 
 const tones = { ARRIVED: 'accent', REVIEWED: 'wait', TO_DECIDE: 'accent', CHOSEN: 'ok', NOT_CHOSEN: 'calm', WITHDRAWN: 'calm' } as const
 
@@ -47,7 +46,6 @@ export function JudgingPage() {
   return (
     <ListPage
       label={t('judging.page')}
-      above={<Viewer at={asked.dataUpdatedAt} />}
       filters={filters}
       asked={asked}
       empty={t('judging.empty')}

@@ -11,7 +11,6 @@ import type { Column } from '../../console/list/Rows.tsx'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
-import { Viewer } from './Viewer.tsx'
 
 type Mine = ReturnsOf<typeof listMyReviews>
 
@@ -30,7 +29,6 @@ export function ReviewingPage() {
   return (
     <ListPage
       label={t('judging.mine')}
-      above={<Viewer at={asked.dataUpdatedAt} />}
       note={t('judging.alone')}
       asked={asked}
       empty={t(declared === null ? 'judging.declareFirst' : 'judging.nothing')}

@@ -1,8 +1,7 @@
-/** What every page that shows a file has: the purpose it is opened for, the watermark, and what stays closed. */
+/** What every page that shows a file has: the purpose it is opened for, and what stays closed. */
 import { LockOutlined, UnlockOutlined } from '@ant-design/icons'
 import { Button, Input } from 'antd'
 import { type ReactNode, useState } from 'react'
-import { createPortal } from 'react-dom'
 import { endOpening, openSealed } from '#contract/cadres'
 import { type Part, parts, type Purpose, purposes } from '#contract/personnel'
 import { Refusal } from '../../console/field/Field.tsx'
@@ -36,17 +35,6 @@ export function usePurpose(): { purpose: Purpose | undefined; chooser: ReactNode
   )
   return { purpose, chooser }
 }
-
-/** Lies across the whole window and across each printed page, also where the record that brought it is not printed. @param text as the server gave it with what is shown */
-export const Watermark = ({ text }: { text: string }) =>
-  createPortal(
-    <div className="watermark" aria-hidden>
-      {Array.from({ length: 24 }, (_, n) => (
-        <span key={n} data-text={text} />
-      ))}
-    </div>,
-    document.body,
-  )
 
 interface OfFile {
   organisationId: string

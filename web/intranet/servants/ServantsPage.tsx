@@ -18,7 +18,7 @@ import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useFile } from '../../shared/takeAway.ts'
-import { Watermark } from '../rights/rights.tsx'
+import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from './office.ts'
 
 type Listed = ReturnsOf<typeof listServants>

@@ -17,7 +17,7 @@ import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { Empty } from '../../shared/states.tsx'
-import { Watermark } from '../rights/rights.tsx'
+import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from './office.ts'
 
 const yearsShown = 6

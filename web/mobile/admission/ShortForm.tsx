@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { amissIn, type Answers, asked, given } from '#procedures'
 import type { FormProps } from '../../shared/admission/words.ts'
 import { useT } from '../../shared/i18n.ts'
+import { optionsInOrder } from '../../shared/options.ts'
 import { draftOf, keepDraft } from '../../shared/offline/drafts.ts'
 import { showWrong } from '../../shared/place.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -39,7 +40,7 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
     >
       {questions.map(({ key, field, fault }) => {
         const wrong = tried && fault !== undefined ? t(fault) : problem?.of(`body.answers.${key}`)
-        const options = Object.entries(field.options ?? {}).map(([value, words]) => ({ value, name: t(words) }))
+        const options = optionsInOrder(field.options ?? {}).map(([value, words]) => ({ value, name: t(words) }))
         const onChange = (value: unknown) => change(key, value)
         if (field.type !== 'one of' || options.length <= mostSpread)
           return (

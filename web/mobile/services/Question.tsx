@@ -6,6 +6,7 @@ import { checkIdentityNumber } from '#rules'
 import { shownAs, typed, yearsAround } from '../../shared/cases/typed.ts'
 import { phoneIn } from '../../shared/digits.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
+import { optionsInOrder } from '../../shared/options.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Choice } from '../parts/Choice.tsx'
@@ -78,7 +79,7 @@ export function Question({ code, asked, field, area, value, wrong, onChange, onE
         : type === 'year'
           ? yearsAround(thisYear()).map((year) => ({ value: year, name: year }))
           : []
-    const listed = Object.entries(options).map(([key, name]) => ({ value: key, name: say(name) }))
+    const listed = optionsInOrder(options).map(([key, name]) => ({ value: key, name: say(name) }))
     return (
       <section className="card question">
         <Choice
@@ -97,7 +98,7 @@ export function Question({ code, asked, field, area, value, wrong, onChange, onE
     return (
       <fieldset className="card question kinds">
         <legend>{label}</legend>
-        {Object.entries(options).map(([key, name]) => (
+        {optionsInOrder(options).map(([key, name]) => (
           <label key={key} className="tick">
             <input
               type="checkbox"

@@ -1,0 +1,5 @@
+/** The options of a question in their order. Codes such as 01 to 56 go by number: an object would put 10 before 01. */
+export function optionsInOrder<Words>(options: Readonly<Record<string, Words>>): [key: string, words: Words][] {
+  const all = Object.entries(options)
+  return all.every(([key]) => /^\d{1,3}$/.test(key)) ? all.sort(([a], [b]) => Number(a) - Number(b)) : all
+}
