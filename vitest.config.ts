@@ -25,6 +25,22 @@ const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,
 /** Needs a spreadsheet program, and neither database nor pages. */
 const office = ['server/modules/cadres/form/office.test.ts']
 
+/** Long, and about processes, chance or who may ask rather than about SQL: they are not repeated on a second PostgreSQL. */
+const onlyOnce = ['server/{main,postgres,station/station,test/access,test/lives}.test.ts', 'server/modules/*/{histories,protocol}.test.ts']
+
+const onServer = {
+  include: ['server/**/*.test.ts'],
+  exclude: [...outside, ...gates, ...office],
+  globalSetup: [postgres],
+  setupFiles: [clock, properties],
+  // Long enough for a machine that others use too; nothing here waits for a time.
+  testTimeout: 60_000,
+  hookTimeout: 120_000,
+  expect: patient,
+  isolate,
+  maxWorkers,
+}
+
 const inBrowser = {
   globalSetup: [postgres, './web/e2e/demo.setup.ts'],
   setupFiles: [clock],
@@ -63,25 +79,14 @@ export default defineConfig({
           maxWorkers,
         },
       },
-      {
-        test: {
-          name: 'server',
-          include: ['server/**/*.test.ts'],
-          exclude: [...outside, ...gates, ...office],
-          globalSetup: [postgres],
-          setupFiles: [clock, properties],
-          // Long enough for a machine that others use too; nothing here waits for a time.
-          testTimeout: 60_000,
-          hookTimeout: 120_000,
-          expect: patient,
-          isolate,
-          maxWorkers,
-        },
-      },
+      { test: { name: 'server', ...onServer } },
+      { test: { name: 'second', ...onServer, exclude: [...onServer.exclude, ...onlyOnce] } },
       { test: { name: 'stories', include: stories, ...inBrowser } },
       // Needs Debian's `janus`, and neither database nor pages.
       { test: { name: 'janus', include: ['web/e2e/video.test.ts'], ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } } },
       { test: { name: 'office', include: office, testTimeout: 120_000 } },
+      // Both of them, on one demo.
+      { test: { name: 'browser', include: ['web/e2e/**/*.test.ts'], exclude: outside, ...inBrowser } },
       { test: { name: 'pages', include: ['web/e2e/**/*.test.ts'], exclude: [...outside, ...stories], ...inBrowser } },
     ],
   },

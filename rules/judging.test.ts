@@ -14,6 +14,11 @@ test('the names on record are taken out, and found however they are spaced', () 
   expect(nameLeftIn('某某的论文', applicant)).toBeUndefined()
 })
 
+test('so are numbers and addresses at which somebody is reached, and no other figures', () => {
+  expect(blinded('电话138 1234 5678，0873-5221234，li@x.edu.cn；经费1500000元', applicant)).toBe('电话某某，某某，某某；经费1500000元')
+  expect(nameLeftIn('请拨１３８１２３４５６７８', applicant)).toBe('13812345678')
+})
+
 test.each([
   ['周明', '金平县人民医院', '', '与申报人同一单位'],
   ['周明', '金平县卫生健康局医政科', '', '与申报人同一单位'],

@@ -38,13 +38,16 @@ function namesOf({ name, unit, line, signers }: Applicant): string[] {
     .toSorted((a, b) => b.length - a.length)
 }
 
-/** The text without the names on record. What else gives somebody away, a person takes out. */
-export const blinded = (text: string, applicant: Applicant): string =>
-  namesOf(applicant).reduce((rest, name) => rest.replaceAll(name, '某某'), text)
+/** A telephone number, an identity number or an address for e-mail. */
+const contacts = /(?<![\d.])(?:\d{17}[\dX]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}|0\d{2,3}-\d{7,8})(?!\d)|[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+/gi
 
-/** A name on record that still stands in a text, however it is spaced. */
+/** The text without the names on record and without contacts. What else gives somebody away, a person takes out. */
+export const blinded = (text: string, applicant: Applicant): string =>
+  namesOf(applicant).reduce((rest, name) => rest.replaceAll(name, '某某'), text.replaceAll(contacts, '某某'))
+
+/** A name on record that still stands in a text, however it is spaced, or a contact. */
 export const nameLeftIn = (text: string, applicant: Applicant): string | undefined =>
-  namesOf(applicant).find((name) => plain(text).includes(plain(name)))
+  namesOf(applicant).find((name) => plain(text).includes(plain(name))) ?? text.normalize('NFKC').match(contacts)?.[0]
 
 /** Why they must not review this application, if anything on record says so. */
 export function conflictOf(reviewer: Reviewer, applicant: Applicant): Sentence | undefined {

@@ -1,7 +1,7 @@
 /**
  * `npm test`: every gate, every test without a browser, the stories in one, and one line with the sum. A gate counts as one test.
  * `--pages`: all other tests in a browser, and nothing else. `--all`: both.
- * `--static`: only the gates, with those tests that need no database. `--integration`: only the tests of the server (for a second PostgreSQL, TEST_DATABASE_URL).
+ * `--static`: only the gates, with those tests that need no database. `--integration`: only the tests of the server, but for a few long ones (for a second PostgreSQL, TEST_DATABASE_URL).
  */
 import { spawn } from 'node:child_process'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
@@ -49,10 +49,10 @@ const Report = z.object({
 /** The projects of vitest.config.ts that each mode runs, and whether the gates run too. */
 const modes: Record<string, { projects: string[]; hasGates: boolean }> = {
   '': { projects: ['gates', 'pure', 'server', 'stories'], hasGates: true },
-  '--all': { projects: ['gates', 'pure', 'server', 'stories', 'pages'], hasGates: true },
+  '--all': { projects: ['gates', 'pure', 'server', 'browser'], hasGates: true },
   '--static': { projects: ['gates'], hasGates: true },
   '--pages': { projects: ['pages'], hasGates: false },
-  '--integration': { projects: ['server'], hasGates: false },
+  '--integration': { projects: ['second'], hasGates: false },
 }
 
 const mode = modes[process.argv[2] ?? '']
