@@ -191,7 +191,8 @@ function settingsFor(options: PostgresOptions, port: number): Record<string, str
     port: String(port),
     listen_addresses: '127.0.0.1',
     unix_socket_directories: '',
-    max_connections: '100',
+    // A house takes up to 35, and tests put up four or five at once.
+    max_connections: options.durable === false ? '300' : '100',
     shared_buffers: options.sharedBuffers ?? `${megabytes}MB`,
     fsync: durable,
     synchronous_commit: durable,

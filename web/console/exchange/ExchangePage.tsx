@@ -103,11 +103,11 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
         </div>
       ))}
       {now.keptBack.map(({ stream, key, words, line, by }) => (
-        <div className="exchange-row" key={stream + key}>
+        <div className="inset" key={stream + key}>
           <Mark tone="late">{t('exchange.keptBy', { by })}</Mark>
-          <span className="quiet">
-            {t(words)} {line ?? t('exchange.gone', { key })}
-          </span>
+          <p>
+            <b>{t(words)}</b> {line ?? t('exchange.gone', { key })}
+          </p>
           <Button onClick={() => quietly(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
         </div>
       ))}

@@ -8,6 +8,7 @@ import { EntryField } from '../../console/field/EntryField.tsx'
 import { Field } from '../../console/field/Field.tsx'
 import { useToday } from '../../console/field/today.ts'
 import { useUndo } from '../../console/frame/undo.tsx'
+import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { type Fact, FileForm, lasting, named, type OfFile, question, useFactForms } from './parts.tsx'
@@ -60,6 +61,13 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   }
   const { from, until, positionId, unitId } = before ?? {}
 
+  /** What waits for a head leaves nothing to type; any other refusal stands in the form. */
+  function handedIn({ code }: Problem) {
+    if (code !== 'AGREEMENT_NEEDED') return
+    tell(t('dossier.handedIn'))
+    onDone()
+  }
+
   function send(said: Answers) {
     const given = (key: string) => (said[key] ?? null) as string | null
     const body = {
@@ -72,14 +80,11 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
       unitId: 'unitId' in form || positionId ? given('unitId') : (unitId ?? null),
       ...(before && { version: before.version }),
     }
-    putting.run({ params, body }).then(
-      () => {
-        // What is sealed does not appear, so it is said that it arrived.
-        if (partOf[kind] === 'SEALED') tell(t('dossier.sealedNow'))
-        return onDone()
-      },
-      () => {},
-    )
+    putting.run({ params, body }).then(() => {
+      // What is sealed does not appear, so it is said that it arrived.
+      if (partOf[kind] === 'SEALED') tell(t('dossier.sealedNow'))
+      return onDone()
+    }, handedIn)
   }
 
   return (
@@ -95,7 +100,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
       <div className="dossier-head">
         <h4>{t(factKinds.words[kind])}</h4>
         {before && (
-          <Popconfirm title={t('dossier.strikeSure')} onConfirm={() => striking.run({ params }).then(onDone, () => {})}>
+          <Popconfirm title={t('dossier.strikeSure')} onConfirm={() => striking.run({ params }).then(onDone, handedIn)}>
             <Button size="small" danger>
               {t('dossier.strike')}
             </Button>
