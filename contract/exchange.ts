@@ -22,6 +22,7 @@ export const findings = vocabulary({
   LATE: { zh: '迟到', en: 'Late' },
   GAP: { zh: '缺号', en: 'Gap' },
   ASKED: { zh: '要求重发', en: 'Asked for' },
+  EMPTIED: { zh: '内容已清除', en: 'Emptied' },
   THEY_WERE_RESTORED: { zh: '对方恢复过备份', en: 'Restored there' },
   WE_WERE_RESTORED: { zh: '本网恢复过备份', en: 'Restored here' },
   NOT_A_PACKAGE: { zh: '不是交换包', en: 'No package' },
@@ -135,7 +136,7 @@ export const getSummary = operation({
   params,
   returns: z.object({
     digest: z.string(),
-    /** Out of the intranet every item, with all its fields; into it the first few of each kind. `line` is null for a deletion. */
+    /** Out of the intranet every item, with all its fields; into it the first few of each kind; none once it is emptied. `line` is null for a deletion. */
     parts: z.array(Count.extend({ items: z.array(Which.extend({ line: z.string().nullable(), whole: z.string().nullable() })) })),
   }),
   fails: ['NOT_AT_TOP', 'NOT_FOUND'],

@@ -14,6 +14,13 @@ test('the names on record are taken out, and found however they are spaced', () 
   expect(nameLeftIn('某某的论文', applicant)).toBeUndefined()
 })
 
+test('so is a part of the name, which is no reason to stand aside', () => {
+  expect(blinded('“春华疗法”是李医生首创的，李时珍没有写过', applicant)).toBe('“某某疗法”是某某首创的，李时珍没有写过')
+  expect(nameLeftIn('春 华工作室', applicant)).toBe('春华')
+  expect(blinded('古丽努尔的学生', { ...applicant, name: '古丽努尔·买买提' })).toBe('某某的学生')
+  expect(conflictOf({ name: '周明', unit: '春华中学', ties: '' }, applicant)).toBeUndefined()
+})
+
 test('so are numbers and addresses at which somebody is reached, and no other figures', () => {
   expect(blinded('电话138 1234 5678，0873-5221234，li@x.edu.cn；经费1500000元', applicant)).toBe('电话某某，某某，某某；经费1500000元')
   expect(nameLeftIn('请拨１３８１２３４５６７８', applicant)).toBe('13812345678')

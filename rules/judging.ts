@@ -38,16 +38,32 @@ function namesOf({ name, unit, line, signers }: Applicant): string[] {
     .toSorted((a, b) => b.length - a.length)
 }
 
+const titles = ['医生', '医师', '大夫', '老师', '教授', '博士', '主任', '院长', '校长', '师傅']
+
+/**
+ * What else the applicant is called: 小明 and 王医生 for 王小明, and each part of a name in several. One character, or three letters, would be found in any
+ * text. A given name that is a word too (建设) goes all the same, and the office finds another word.
+ */
+function shortNamesOf({ name }: Applicant): string[] {
+  const whole = plain(name)
+  const parts = name.split(/[\s·•.]+/).filter((part) => part.length > (/\p{Script=Han}/u.test(part) ? 1 : 3))
+  if (!/^\p{Script=Han}{2,4}$/u.test(whole)) return parts
+  const surname = whole.slice(0, whole.length === 4 ? 2 : 1)
+  return [...parts, whole.slice(-2), ...titles.map((title) => surname + title)]
+}
+
+const allNamesOf = (applicant: Applicant) => [...namesOf(applicant), ...shortNamesOf(applicant)]
+
 /** A telephone number, an identity number or an address for e-mail. */
 const contacts = /(?<![\d.])(?:\d{17}[\dX]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}|0\d{2,3}-\d{7,8})(?!\d)|[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+/gi
 
 /** The text without the names on record and without contacts. What else gives somebody away, a person takes out. */
 export const blinded = (text: string, applicant: Applicant): string =>
-  namesOf(applicant).reduce((rest, name) => rest.replaceAll(name, '某某'), text.replaceAll(contacts, '某某'))
+  allNamesOf(applicant).reduce((rest, name) => rest.replaceAll(name, '某某'), text.replaceAll(contacts, '某某'))
 
 /** A name on record that still stands in a text, however it is spaced, or a contact. */
 export const nameLeftIn = (text: string, applicant: Applicant): string | undefined =>
-  namesOf(applicant).find((name) => plain(text).includes(plain(name))) ?? text.normalize('NFKC').match(contacts)?.[0]
+  allNamesOf(applicant).find((name) => plain(text).includes(plain(name))) ?? text.normalize('NFKC').match(contacts)?.[0]
 
 /** Why they must not review this application, if anything on record says so. */
 export function conflictOf(reviewer: Reviewer, applicant: Applicant): Sentence | undefined {

@@ -75,7 +75,7 @@ export const talent = procedure({
           zh: '由哪个单位推荐？列表里没有您的单位，就选它的主管部门',
           en: 'Who recommends you? If your unit is not listed, the department in charge of it',
         },
-        short: { zh: '推荐单位', en: 'Recommended by' },
+        short: { zh: '推荐单位', en: 'Recommending unit' },
         type: 'entry',
         among: { register: 'stations' },
         why: { zh: '先由单位核实，再往上报。', en: 'They confirm what you say first.' },
@@ -84,14 +84,20 @@ export const talent = procedure({
         words: { zh: '这几年做成了什么？涉密的内容不要写', en: 'What have you achieved? Write nothing that is secret' },
         short: { zh: '主要业绩', en: 'Achievements' },
         type: 'text',
-        why: { zh: '评审主要看这个。', en: 'This is what is judged.' },
+        why: {
+          zh: '专家只看这一段，不看姓名和证书。得过的奖也写在这里。',
+          en: 'The experts read this alone, without your name or papers. Name your awards here too.',
+        },
       },
       files: {
         words: { zh: '证书、获奖证明', en: 'Certificates and awards' },
         short: { zh: '证明材料', en: 'Papers' },
         type: 'files',
         optional: true,
-        why: { zh: '拍照就行，只有办理的单位看得到。', en: 'Photos will do; only the offices that handle it see them.' },
+        why: {
+          zh: '拍照就行。只给办理的单位核实用，评审专家看不到。',
+          en: 'Photos will do. The offices check them; the experts do not see them.',
+        },
       },
     },
     recommendation: {

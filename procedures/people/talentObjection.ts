@@ -27,7 +27,10 @@ export const talentObjection = procedure({
         words: { zh: '哪里不符合？有什么依据？', en: 'What is wrong, and how do you know?' },
         short: { zh: '异议', en: 'Objection' },
         type: 'text',
-        why: { zh: '有具体的事、时间和依据，才核实得了。', en: 'Only what is specific can be looked into.' },
+        why: {
+          zh: '有具体的事、时间和依据，才核实得了。不会告诉对方是谁提的。',
+          en: 'Only what is specific can be looked into. They are not told who objected.',
+        },
       },
       files: {
         words: { zh: '有证明材料吗？', en: 'Any proof?' },
@@ -41,7 +44,7 @@ export const talentObjection = procedure({
       finding: { words: { zh: '核实的结果是什么？', en: 'What was found?' }, short: { zh: '核实结果', en: 'Finding' }, type: 'text' },
     },
   },
-  opens: { by: 'objector', form: 'objection', state: 'MADE' },
+  opens: { by: 'objector', form: 'objection', state: 'MADE', words: { zh: '提出异议', en: 'Objected' } },
   states: {
     MADE: { words: { zh: '核实中', en: 'Being looked into' }, within: 'TALENT-TIMES.answer' },
     UPHELD: { words: { zh: '异议成立，已转入处理', en: 'Upheld: it is being dealt with' }, end: 'done' },

@@ -1,4 +1,5 @@
 /** Erasing a case: its key is destroyed, and with it every answer; names, hashes and whoever it was of go too. What happened on which day stays. */
+import { backupDays } from '#exchange'
 import { type Context, forgetFiles, ofRecords, type Services, sql } from '#platform'
 import { filesIn } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
@@ -6,9 +7,6 @@ import { openKey } from './answers.ts'
 import { consequencesOf } from './consequences.ts'
 import { unpack } from './packed.ts'
 import { readWhole, type Whole } from './whole.ts'
-
-/** Days for which backups are kept: until then one that holds the key can still be restored (docs/operations.md). */
-const backupDays = 35
 
 /** @param case a closed one @returns the day from which no backup holds it any more */
 export async function eraseCase(

@@ -27,6 +27,8 @@ const levels: Readonly<Record<Extract<Side, { matter: string }>['level'], Senten
   PROVINCE: { zh: '省级部门', en: 'the province' },
 }
 
+const publisher: Sentence = { zh: '发布的单位', en: 'whoever published it' }
+
 const whoIs = (side: Side | undefined): Sentence =>
   side === 'applicant' || side === undefined
     ? { zh: '您', en: 'you' }
@@ -75,8 +77,8 @@ function wayOf(defined: Procedure<Carried>): ReturnsOf<typeof getProcedure>['way
     if (step === undefined) break
     const { within } = states[here] ?? {}
     const side = sides[list(step.by)[0] ?? '']
-    const chosen = isOffice(side) && 'whose' in side && defined.local ? forms[opens.form]?.[side.whose] : undefined
-    const by = chosen?.among !== undefined && 'found' in chosen.among ? chosen.short : undefined
+    const { among = {}, short } = (isOffice(side) && 'whose' in side && side.above !== true && forms[opens.form]?.[side.whose]) || {}
+    const by = 'shown' in among ? publisher : 'register' in among || ('found' in among && defined.local) ? short : undefined
     way.push({ words: step.words, by: by ?? whoIs(side), within: within === undefined ? null : timeInWords(timeOf(within, when)) })
     const to = typeof step.to === 'string' ? step.to : (step.to.at(kindOf(defined.code) === 'service' ? -1 : 0)?.to ?? here)
     if (to === 'same') break

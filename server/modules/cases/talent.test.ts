@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/cases'
 import { getMyCertificate } from '#contract/certificates'
+import { getProcedure } from '#contract/procedures'
 import { getMyTalentCard } from '#contract/talents'
 import { getShown, listShown } from '#contract/shown'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
@@ -69,6 +70,7 @@ const stands = async (who: Person, caseId: string) => (await who.call(contract.g
 
 test('who is a civil servant cannot apply, and nobody applies twice a year', async () => {
   const applicant = await resident('王公务')
+  expect((await applicant.call(getProcedure, { params: { code: 'talent' }, query: {} })).way[0]?.by.zh).toBe('推荐单位')
   expect(await applicant.refusal(contract.openMyCase, await apply(1, { civil: true }))).toMatchObject({
     fields: [{ path: 'body.answers.civil' }],
   })

@@ -1,10 +1,11 @@
 /** What arrives: a file is judged and its items are put by in one transaction; a job then enters them one by one, as the system. */
 import { addJob, type Context, DomainError, insert, type Job, put, type Sentence, type Services, sql, wrong } from '#platform'
+import { emptyConfirmed } from './emptying.ts'
 import { type Letter, open } from './envelope.ts'
 import { isAmong, listSent } from './leaving.ts'
 import { keepLink, listHeld, lockLink, note, peerOf } from './link.ts'
 import { arrive, type Finding, hear, hearCode, type Known, type Mark, mayLeave, newerOf } from './protocol.ts'
-import { streams } from './streams.ts'
+import { isBulk, streams } from './streams.ts'
 
 /** What was refused may have waited for what has come now. */
 export async function retry(ctx: Context): Promise<void> {
@@ -32,11 +33,12 @@ async function putBy(ctx: Context, { zone, secrets }: Services, mark: Mark, { co
   return allowed.length < items.length ? [{ code: 'NOT_RELEASED', numbers: [items.length - allowed.length] }] : []
 }
 
-/** What is asked for is to leave again. */
-async function keepKnown(ctx: Context, { known, findings }: { known: Known; findings: Finding[] }): Promise<void> {
+/** What is asked for is to leave again. @returns all that is to be said */
+async function keepKnown(ctx: Context, services: Services, { known, findings }: { known: Known; findings: Finding[] }): Promise<Finding[]> {
   await keepLink(ctx, { heard: known.heard, typed: known.typed, reach: known.reach })
   const asked = findings.flatMap(({ code, numbers }) => (code === 'ASKED' ? numbers : []))
   await ctx.query(sql`update exchange.package set has_left = false where number = any(${asked}::int[])`)
+  return [...findings, ...(await emptyConfirmed(ctx, services, known))]
 }
 
 /** How far a receipt can put this zone's clock forward: ten years, in milliseconds. */
@@ -55,14 +57,14 @@ export async function take(ctx: Context, services: Services, file: Buffer) {
   }
   const heard = hear(link, await listSent(ctx), letter.receipt)
   if (heard !== undefined) {
-    await keepKnown(ctx, heard)
+    findings.push(...(await keepKnown(ctx, services, heard)))
     // A key that is known has signed for those that are new. An old disc brings no old key back.
     await keepLink(ctx, { peer: from, clock: Math.max(link.clock, Math.min(heard.known.reach, ctx.now.getTime() + mostAhead)) })
   }
-  return note(ctx, [...findings, ...(heard?.findings ?? [])])
+  return note(ctx, findings)
 }
 
-export async function takeCode(ctx: Context, typed: string) {
+export async function takeCode(ctx: Context, services: Services, typed: string) {
   const link = await lockLink(ctx)
   const code = typed.normalize('NFKC').toUpperCase().replaceAll(/[\s-]/g, '').replaceAll('O', '0').replaceAll(/[IL]/g, '1')
   const sent = await listSent(ctx)
@@ -74,9 +76,7 @@ export async function takeCode(ctx: Context, typed: string) {
       '回执码不对。请对照对方屏幕上的八位字符再输一次。',
       'The code is not right. Compare it with the eight characters on the screen of the other zone.',
     )
-  const heard = hearCode(link, sent, one)
-  await keepKnown(ctx, heard)
-  return note(ctx, heard.findings)
+  return note(ctx, await keepKnown(ctx, services, hearCode(link, sent, one)))
 }
 
 interface Waiting {
@@ -120,7 +120,8 @@ export const enterItems = (services: Services): Job => ({
       try {
         await within(async (ctx) => {
           tried.item = await ctx.find(sql<Waiting>`
-            select stream, key, stamp, value_sealed from exchange.incoming where waits order by refusal is not null, stamp, place limit 1 for update`)
+            select stream, key, stamp, value_sealed from exchange.incoming where waits
+            order by refusal is not null, ${isBulk}, stamp, place limit 1 for update`)
           if (tried.item === undefined) return
           await enter(ctx, services, tried.item)
           await settle(ctx, tried.item, null)

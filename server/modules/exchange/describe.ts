@@ -2,13 +2,18 @@
 import { zones } from '#contract/exchange'
 import type { Secrets } from '#platform'
 import { decrypt, fingerprintOf, look } from './envelope.ts'
-import { type Finding, mayLeave } from './protocol.ts'
-import { sentenceOf } from './sentences.ts'
+import { mayLeave } from './protocol.ts'
 
-const fault = (code: Finding['code'], before: string[] = [], numbers: number[] = []) => ({
-  isSound: false,
-  lines: [...before, Object.values(sentenceOf({ code, numbers })).join(' / ')],
-})
+const faults = {
+  NOT_A_PACKAGE: '这不是交换包，请换一个 .yglx 文件 / no package: name a .yglx file',
+  DAMAGED: '已损坏或不完整，请重新下载、刻盘 / damaged or incomplete: have it downloaded and written again',
+  FORGED: '签名之后被改动过，请保留介质并报告安全管理员 / altered after it was signed: keep the disc and tell the security administrator',
+  UNKNOWN_SENDER:
+    '与您给的指纹不一致，请核对；无误则报告安全管理员 / not the fingerprint you gave: check it, then tell the security administrator',
+  NOT_RELEASED: '含有不准带出内网的内容，请报告安全管理员 / it holds what may not leave the intranet: tell the security administrator',
+}
+
+const fault = (code: keyof typeof faults, before: string[] = []) => ({ isSound: false, lines: [...before, faults[code]] })
 
 /**
  * @param secrets of either zone; without them only the outside is shown
@@ -32,6 +37,5 @@ export async function describeFile(file: Buffer, secrets?: Secrets, fingerprint?
   if (letter === undefined) return { isSound: true, lines: [...lines, '没有能打开它的密钥（KEY_FILE） / no key here opens it'] }
   // As JSON, so that nothing in it can steer the terminal.
   const all = [...lines, ...letter.items.map(({ stream, key, value }) => JSON.stringify([stream, key, value]))]
-  const { length } = letter.items.filter((item) => !mayLeave(from.zone, item))
-  return length > 0 ? fault('NOT_RELEASED', all, [length]) : { isSound: true, lines: all }
+  return letter.items.every((item) => mayLeave(from.zone, item)) ? { isSound: true, lines: all } : fault('NOT_RELEASED', all)
 }

@@ -86,6 +86,7 @@ test('one byte turned, altered, carried back, for another zone, from a stranger:
   expect((await describeFile(file)).lines.join()).not.toContain('secret')
   expect((await describeFile(file, ours)).lines.join()).toContain('secret')
   expect((await describeFile(file, ours, 'AAAA')).isSound).toBe(false)
+  expect((await describeFile(file.subarray(0, 900))).lines.join()).not.toMatch(/导入|import/)
   expect([kept.has('b'), await bring(file)]).toEqual([false, ['TAKEN']])
 })
 
@@ -156,6 +157,7 @@ test('what got into the outbox past `send` is dropped at packing, and the rest i
   await there.approver.call(op.unpackPackage, { params, body: { keptBack: [{ stream: 'notice', key }] } })
   const { waiting, journal, keptBack } = await there.maker.call(op.getExchange)
   expect([waiting, journal[0]?.code, keptBack]).toMatchObject([[], 'NOT_RELEASED', [{ key }]])
+  expect.soft(await tasksOf(there.maker)).toEqual(['exchange.kept'])
   // Nobody makes it vanish alone: the other officer sees it, and lets it wait again.
   await there.maker.call(op.putBack, { body: { stream: 'notice', key } })
   expect(await there.maker.call(op.getExchange)).toMatchObject({ waiting: [{ count: 1 }], keptBack: [] })
@@ -205,6 +207,47 @@ test('through a folder: half a file waits, junk is named, and a refused item blo
 /** As whoever has the keys of the extranet can write it. */
 const forged = (stamp: number, more: Partial<Letter>, secrets = outer.house.services.secrets) =>
   seal('extranet', secrets, cardOf('intranet', inner.house.services.secrets), { ...mark, stamp }, { ...letter, ...more })
+
+test('contents go once no backup of the other zone can lack them; asked for even so, that is said', async () => {
+  await say('i', 'erased since')
+  const params = { packageId: await approved(here) }
+  const older = (column: string, days: number) =>
+    outer.inside((ctx) =>
+      ctx.query(sql`update exchange.package set ${sql.ref(column)} = ${sql.ref(column)} - make_interval(days => ${days})`),
+    )
+  const receipt = async () => bring(await download(inner, there.maker), here)
+  const file = () => download(outer, here.maker, params.packageId)
+  const holdsIt = async () => (await describeFile(await file(), outer.house.services.secrets)).lines.join().includes('erased since')
+  const restore = () =>
+    inner.inside((ctx) => ctx.query(sql`delete from exchange.held where stamp = (select max(stamp) from exchange.held)`))
+  const { digest } = await here.maker.call(op.getSummary, { params })
+  await older('made_at', 99)
+  await bring(await file())
+  await receipt()
+  await older('confirmed_at', 40)
+  await restore()
+  expect([await receipt(), await holdsIt()], 'a restore that is heard of late').toEqual([['RECEIPT', 'THEY_WERE_RESTORED', 'ASKED'], true])
+  await bring(await file())
+  await receipt()
+  await older('confirmed_at', 34)
+  await receipt()
+  expect(await holdsIt(), 'the days count anew').toBe(true)
+  await older('confirmed_at', 2)
+  await receipt()
+  expect(await holdsIt()).toBe(false)
+  expect(await here.maker.call(op.getSummary, { params })).toEqual({ digest, parts: [{ words: words.words, count: 1, items: [] }] })
+  await restore()
+  expect([await receipt(), await bring(await file())]).toEqual([['RECEIPT', 'THEY_WERE_RESTORED', 'ASKED', 'EMPTIED'], ['TAKEN']])
+})
+
+test('rosters, of which there are thousands, are packed and entered last', async () => {
+  const roster = { stream: 'roster', key: randomUUID(), valueSealed: outer.house.services.secrets.seal('null') }
+  await outer.inside((ctx) => ctx.query(insert('exchange.outgoing', roster)))
+  await say('j', 'x')
+  const params = { packageId: await approved(here) }
+  expect((await here.maker.call(op.getSummary, { params })).parts[0]?.words).toEqual(words.words)
+  await bring(await download(outer, here.maker, params.packageId))
+})
 
 test('a notice leaves without what its approver cannot see, and not at all once it is taken back', async () => {
   const [id, { services }, params] = [randomUUID(), inner.house, { packageId: randomUUID() }]

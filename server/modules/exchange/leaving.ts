@@ -1,10 +1,11 @@
 /** What leaves: packed by one person, read and approved by another, and written as a file as often as it is needed. */
 import { randomInt } from 'node:crypto'
 import { addJob, cannot, type Context, DomainError, insert, type Node, type Services, sql } from '#platform'
+import type { Emptied } from './emptying.ts'
 import { digestOf, type Letter, nameOf, seal } from './envelope.ts'
 import { findLink, isMine, lockLink, makeReceipt, note, peerOf } from './link.ts'
 import { type Item, type Mark, markAfter, mayLeave } from './protocol.ts'
-import { lineOf, portionBytes, wordsOf } from './streams.ts'
+import { isBulk, lineOf, portionBytes, wordsOf } from './streams.ts'
 
 /** Items in a package: out of the intranet no more than a person reads. */
 const mostItems = { extranet: 2000, intranet: 200 }
@@ -27,8 +28,8 @@ export const listSent = (ctx: Context) =>
     select number, stamp, previous, code, has_left from exchange.package where approved_by_name is not null order by number`)
 
 const getPackage = (ctx: Context, id: string) =>
-  ctx.get(sql<Mark & { letterSealed: Buffer; isApproved: boolean }>`
-    select number, stamp, previous, letter_sealed, approved_by_name is not null as is_approved from exchange.package where id = ${id}`)
+  ctx.get(sql<Mark & { letterSealed: Buffer; emptied: Emptied | null; isApproved: boolean }>`
+    select number, stamp, previous, letter_sealed, emptied, approved_by_name is not null as is_approved from exchange.package where id = ${id}`)
 
 async function pack(ctx: Context, { zone, secrets }: Services, node: Node, id: string): Promise<void> {
   const link = await lockLink(ctx)
@@ -38,9 +39,9 @@ async function pack(ctx: Context, { zone, secrets }: Services, node: Node, id: s
   const rows = await ctx.query(sql<Which & { valueSealed: Buffer }>`
     with first as (
       select stream, key, turn, octet_length(value_sealed) as size from exchange.outgoing where ${waits}
-      order by turn limit ${mostItems[zone]} for update),
-    summed as (select stream, key, turn, sum(size) over (order by turn) - size as before from first)
-    select stream, key, o.value_sealed from summed s join exchange.outgoing o using (stream, key) where s.before < ${portionBytes} order by s.turn
+      order by ${isBulk}, turn limit ${mostItems[zone]} for update),
+    summed as (select stream, key, sum(size) over (order by ${isBulk}, turn) - size as before from first)
+    select stream, key, o.value_sealed from summed s join exchange.outgoing o using (stream, key) where s.before < ${portionBytes} order by s.before
     for update of o`)
   if (rows.length === 0) throw cannot('NOTHING_WAITS', '没有等候带出的内容。', 'Nothing waits to be carried.')
   const all = rows.map(({ stream, key, valueSealed }): Item => ({ stream, key, value: JSON.parse(secrets.open(valueSealed)) }))
@@ -74,7 +75,10 @@ export async function make(ctx: Context, services: Services, node: Node, id: str
 }
 
 export async function summarise(ctx: Context, { zone, secrets }: Services, node: Node, id: string) {
-  const text = secrets.open((await getPackage(ctx, id)).letterSealed)
+  const { letterSealed, emptied } = await getPackage(ctx, id)
+  if (emptied !== null)
+    return { digest: emptied.digest, parts: emptied.parts.map(({ stream, count }) => ({ words: wordsOf(stream), count, items: [] })) }
+  const text = secrets.open(letterSealed)
   const isAll = zone === 'intranet'
   const parts = [...Map.groupBy((JSON.parse(text) as Letter).items, ({ stream }) => stream)].map(([stream, items]) => ({
     words: wordsOf(stream),

@@ -40,7 +40,7 @@ export const exchangeHandlers = (services: Services): Handled[] => [
   }),
   atTop(contract.typeCode, async (ctx, { node, body }) => {
     ctx.happened('exchange.code.typed', node, node.id)
-    return { findings: await takeCode(ctx, body.code) }
+    return { findings: await takeCode(ctx, services, body.code) }
   }),
   atTop(contract.retryRefused, (ctx) => done(retry(ctx))),
 ]

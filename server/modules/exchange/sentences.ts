@@ -12,6 +12,10 @@ const sentences: Record<Finding['code'], [string, string]> = {
   ],
   GAP: ['还缺第 # 号包。请把回执带给对方，对方会重发。', 'Still missing: package #. Carry a receipt across, which asks for it.'],
   ASKED: ['对方缺第 # 号包，请重新下载带去。', 'The other zone lacks package #; download it and carry it again.'],
+  EMPTIED: [
+    '第 # 号包的内容已到期清除，再下载只是补编号的空包。原来的光盘还在的，请先导入光盘；不在的，重新配对让名册全部重发，其他事项请核对后重新办理。',
+    'Package # was emptied when its time was up; its download only closes the gap. Import its first disc if you have it. If not, pair again, which sends all rosters anew, and check and redo the rest.',
+  ],
   THEY_WERE_RESTORED: [
     '对方看来恢复过备份，涉及第 # 号包。请对方核对备份之后办过的事。',
     'The other zone seems to have been restored from a backup (package #). Ask there what was done after it.',

@@ -79,6 +79,7 @@ const todo = {
   carry: ['# 个交换包等着带到对方', 'Packages to carry across: #', '去下载', 'Download'],
   silent: ['# 个交换包发出一周还没有回执', 'Packages without a receipt after a week: #', '去核对', 'Check'],
   make: ['# 条内容等着打包', 'Items to pack: #', '去打包', 'Pack'],
+  kept: ['# 条内容被扣下，还没有处理', 'Items that were kept back: #', '去处理', 'Settle'],
   missing: ['缺对方的 # 个交换包', 'Packages of the other zone that are missing: #', '去取回执', 'Get a receipt'],
   refused: ['# 条收到的内容没有入库', 'Items that could not be entered: #', '去查看', 'Look'],
 } as const
@@ -95,7 +96,8 @@ export const exchangeTasks: TasksOf = async (ctx) => {
     carry: packages.filter(({ state }) => state === 'APPROVED' || state === 'ASKED').length,
     // Nobody asks for the last package: the other zone does not know of it.
     silent: packages.filter(({ state, madeAt }) => state === 'LEFT' && daysFrom(dayOf(new Date(madeAt)), dayOf(ctx.now)) >= 7).length,
-    ...(await ctx.get(sql<{ make: number }>`select count(*)::int as make from exchange.outgoing where ${waits}`)),
+    ...(await ctx.get(sql<{ make: number; kept: number }>`
+      select count(*) filter (where ${waits})::int as make, count(kept_by)::int as kept from exchange.outgoing`)),
     missing: standingOf(await listHeld(ctx)).missing.length,
     refused: await countRefused(ctx),
   }

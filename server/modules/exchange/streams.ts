@@ -30,6 +30,9 @@ export function lineOf(name: string, value: unknown): string | null {
   return stream !== undefined && parsed?.success === true ? stream.line(parsed.data) : ''
 }
 
+/** SQL: rosters come by the hundred thousand and nobody waits for a single one, so they are packed and entered last. */
+export const isBulk = sql`stream = 'roster'`
+
 /** Bytes of one value, and those after which a package takes no more. */
 export const portionBytes = 4 * 1024 * 1024
 

@@ -67,7 +67,7 @@ test('from the form check outside, by blind review inside, to the result outside
   const refused = async (input: ReturnType<typeof giving>) => (await officer.refusal(contract.putReviewers, input)).fields[0]?.message
   expect(await refused(giving([one, two, colleague]))).toBe('周同事与申报人同一单位，请换一位。')
   expect(await refused(giving([one, two, two]))).toBe('至少要3位专家，现在2位，请再选。')
-  expect(await refused(giving([one, two, three], '李 春华看了六万名儿童'))).toBe('里面还有“李春华”，请改成“某某”。')
+  expect(await refused(giving([one, two, three], '李 春华看了六万名儿童'))).toBe('里面还有“李春华”，请改成“某某”，或换个说法。')
   await officer.call(contract.putReviewers, giving([one, two, three]))
   expect(await waiting(one)).toEqual(['1份人才申报请您评审'])
 

@@ -116,7 +116,7 @@ export async function putReviewers(
   mustBeUndecided(judged)
   const left = nameLeftIn(text, said)
   if (left !== undefined)
-    throw wrong('INVALID', 'body.text', `里面还有“${left}”，请改成“某某”。`, `“${left}” still stands in it; take it out.`)
+    throw wrong('INVALID', 'body.text', `里面还有“${left}”，请改成“某某”，或换个说法。`, `“${left}” still stands in it; take it out.`)
   if (seats.some(isVerdict) && text !== judged.text)
     throw wrong('INVALID', 'body.text', '已经有专家按这份材料写了意见，材料不能再改。', 'Somebody has judged this text, so it stays.')
   const known = await reviewersFor(ctx, keys, office, judged)

@@ -108,6 +108,7 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
           <p>
             <b>{t(words)}</b> {line ?? t('exchange.gone', { key })}
           </p>
+          <p className="quiet">{t('exchange.settle')}</p>
           <Button onClick={() => quietly(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
         </div>
       ))}

@@ -65,7 +65,9 @@ export function Summary({ one, isNext, onDone }: SummaryProps) {
                   )}
                 </div>
               ))}
-              {items.length < count && <p className="quiet">{t('exchange.samples', { count: items.length })}</p>}
+              {items.length < count && (
+                <p className="quiet">{t(items.length === 0 ? 'exchange.emptied' : 'exchange.samples', { count: items.length })}</p>
+              )}
             </section>
           ))}
           {isOpen && !isNext && <p className="quiet">{t(one.isMine ? 'exchange.another' : 'exchange.earlier')}</p>}

@@ -83,6 +83,7 @@ function Judged({ params }: { params: Params }) {
                 [t('judging.track'), say(track)],
                 [t('judging.recommended'), [unit, recommendation].filter(Boolean).join('：')],
                 signers !== '' && [t('judging.signers'), signers],
+                state !== 'WITHDRAWN' && [t('judging.papers'), t('judging.papersOutside')],
                 (!isGiving || judged.isFixed) && [t('judging.text'), text],
               ]}
             />

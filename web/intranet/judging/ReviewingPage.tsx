@@ -61,7 +61,12 @@ function Review({ organisationId, seat, onDone }: PartProps & { seat: Mine['item
   const isAside = draft.value.verdict === 'ASIDE'
   return (
     <>
-      <Facts facts={[[t('judging.work'), seat.text]]} />
+      <Facts
+        facts={[
+          [t('judging.work'), seat.text],
+          [t('judging.papers'), t('judging.papersOutside')],
+        ]}
+      />
       <Form
         label={t('judging.handIn')}
         act={t('judging.handIn')}

@@ -129,6 +129,7 @@ function Applying({ guide, about, from, applied }: ApplyingProps) {
     <Questions
       guide={without(of === undefined ? forOneself(guide) : guide, Object.keys(known)[0] ?? '')}
       form={guide.opens}
+      lead={(from ?? about)?.name}
       answered={situations && 'situations'}
       back={
         from?.href ??
@@ -159,7 +160,6 @@ function Applying({ guide, about, from, applied }: ApplyingProps) {
         navigate(page, { replace: true })
       }}
     >
-      {(from ?? about) !== undefined && <p className="lead">{(from ?? about)?.name}</p>}
       <Rows
         rows={applied.running.map(({ id, name: whose, stateWords }) => ({
           href: `/cases/${id}`,

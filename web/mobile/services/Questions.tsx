@@ -30,6 +30,8 @@ interface QuestionsProps {
   begin?: 'check' | undefined
   /** A question that was answered on the way here: it is passed over, and can be changed on the last page. */
   answered?: string | undefined
+  /** What it is about: said where it begins, and again where it is looked over. */
+  lead?: string | undefined
   /** Stands above where it begins: what is asked for. */
   children?: ReactNode
 }
@@ -50,6 +52,7 @@ export function Questions({
   onSend,
   begin,
   answered,
+  lead,
   children,
 }: QuestionsProps) {
   const t = useT()
@@ -120,6 +123,7 @@ export function Questions({
       <p className="quiet" ref={top} tabIndex={-1}>
         {pages.length > 1 && t('mobile.services.at', { at: pages.slice(0, at).filter((one) => one !== answered).length + 1 })}
       </p>
+      {lead !== undefined && (at === 0 || page === 'check') && <p className="lead">{lead}</p>}
       {(at === 0 || page === begin) && children}
       <Wrong problem={problem} />
       {page === 'place' && place !== undefined && (

@@ -25,7 +25,7 @@ export function Talent({ service }: { service: string | undefined }) {
   const card = asked.data?.card
   const chosen = card?.policies.find(({ code }) => code === service)
   if (chosen !== undefined) {
-    const name = t('talent.promise', { gives: say(chosen.gives), takes: say(chosen.takes) })
+    const name = t('talent.promise', { name: say(chosen.words), gives: say(chosen.gives), takes: say(chosen.takes) })
     return <Apply code="talent-service" from={{ href: '/talent', name, known: { service } }} />
   }
   return (
