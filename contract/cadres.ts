@@ -111,7 +111,7 @@ export const putFact = operation({
     version: Version.optional(),
   }),
   returns: z.object({ id: Id, version: Version }),
-  fails: ['ID_TAKEN', 'STALE_VERSION', 'OWN_FILE', 'SEALED', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
+  fails: ['ID_TAKEN', 'STALE_VERSION', 'OWN_FILE', 'HAS_FILE', 'SEALED', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const strikeFact = operation({

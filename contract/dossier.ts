@@ -69,7 +69,7 @@ export const openFromRoster = operation({
   params: ofCadre.params,
   body: z.strictObject({ memberId: Id }),
   returns: Cadre,
-  fails: ['HAS_FILE', 'OWN_FILE', 'ID_TAKEN'],
+  fails: ['HAS_FILE', 'OWN_FILE', 'ID_TAKEN', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const importLrmx = operation({
@@ -88,7 +88,7 @@ export const importLrmx = operation({
     /** What was assumed, and what was not taken. */
     notes: z.array(Sentence),
   }),
-  fails: ['LRMX_UNREADABLE', 'FILE_NOT_READABLE', 'HAS_FILE', 'OWN_FILE', 'ID_TAKEN', 'TOO_LARGE'],
+  fails: ['LRMX_UNREADABLE', 'FILE_NOT_READABLE', 'HAS_FILE', 'OWN_FILE', 'ID_TAKEN', 'TOO_LARGE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
 export const getApprovalForm = operation({

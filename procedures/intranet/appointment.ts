@@ -3,7 +3,11 @@ import { procedure, say } from '../procedure.ts'
 
 const heads = { type: 'number', between: [0, 99] } as const
 const brought = { type: 'text', brought: true, optional: true } as const
-const beforeOffice = ['MOTION', 'RECOMMENDED', 'INSPECTED', 'DECIDED', 'PUBLIC', 'OBJECTED', 'READY'] as const
+const beforeOffice = ['MOTION', 'RECOMMENDED', 'INSPECTED', 'DECIDED', 'PUBLIC', 'SHOWN', 'OBJECTED', 'NOTICED', 'READY'] as const
+const daysOutside = {
+  publicUntil: { words: say('公示到', 'Public until'), type: 'day', brought: true, optional: true },
+  stood: { words: say('公示情况', 'The notice'), ...brought },
+} as const
 
 export const cadreAppointment = procedure({
   code: 'cadre-appointment',
@@ -149,6 +153,7 @@ export const cadreAppointment = procedure({
       },
       notice: { words: say('公示内容（只有这段文字发到外网）', 'The notice (this text alone goes outside)'), ...brought },
     },
+    shown: daysOutside,
     objection: {
       objection: {
         words: say('反映了什么？不写反映人', 'What is objected? Do not say by whom'),
@@ -156,7 +161,10 @@ export const cadreAppointment = procedure({
         type: 'text',
       },
     },
-    answer: { answer: { words: say('逐条核查的结果是什么？', 'What was found on each?'), short: say('核查结果', 'Found'), type: 'text' } },
+    answer: {
+      answer: { words: say('逐条核查的结果是什么？', 'What was found on each?'), short: say('核查结果', 'Found'), type: 'text' },
+      ...daysOutside,
+    },
     office: {
       document: {
         words: say('任职通知的文号是什么？', 'What is the number of the appointment?'),
@@ -209,11 +217,14 @@ export const cadreAppointment = procedure({
       reads: ['{decidedOn}，会议讨论了{candidate}同志任{position}一事，{standAside}人回避。', '{count}。'],
     },
     PUBLIC: {
-      words: say('公示中，期满后任职', 'Public; the office follows'),
-      within: 'CADRE-TIMES.decide',
+      words: say('公示待交换员送到外网、带回公开日期', 'The exchange is to carry the notice out, and its days back'),
+      untimed: true,
+      followedBy: ['office'],
       paper: say('干部任前公示', 'Public notice'),
       reads: ['{notice}。'],
     },
+    SHOWN: { words: say('公示中', 'Public'), until: 'publicUntil', otherwise: 'noticeOver', followedBy: ['office'] },
+    NOTICED: { words: say('公示期满，待任职', 'The notice is over; to take office'), within: 'CADRE-TIMES.decide' },
     OBJECTED: { words: say('有反映，待核查', 'Objected to; to be looked into'), within: 'CADRE-TIMES.answer' },
     READY: { words: say('待任职', 'To take office'), within: 'CADRE-TIMES.decide', paper: say('讨论决定记录', 'Record of the decision') },
     ON_TRIAL: {
@@ -294,9 +305,18 @@ export const cadreAppointment = procedure({
       paper: say('讨论决定记录', 'Record of the decision'),
     },
     publish: { words: say('发布公示', 'Make it public'), from: 'DECIDED', by: 'office', to: 'PUBLIC', form: 'notice' },
+    shown: {
+      words: say('公示已在外网公开', 'The notice stands outside'),
+      from: 'PUBLIC',
+      by: 'machine',
+      to: 'SHOWN',
+      form: 'shown',
+      anytime: true,
+    },
+    noticeOver: { words: say('公示期满', 'The notice is over'), from: 'SHOWN', by: 'machine', to: 'NOTICED' },
     object: {
       words: say('登记反映', 'Record an objection'),
-      from: ['PUBLIC', 'OBJECTED'],
+      from: ['PUBLIC', 'SHOWN', 'NOTICED', 'OBJECTED'],
       by: 'office',
       to: 'OBJECTED',
       form: 'objection',
@@ -308,7 +328,7 @@ export const cadreAppointment = procedure({
       words: say('不影响任用', 'It does not stand in the way'),
       from: 'OBJECTED',
       by: 'head',
-      to: 'PUBLIC',
+      to: [{ when: "answers.publicUntil != ''", to: 'SHOWN' }, { to: 'PUBLIC' }],
       form: 'answer',
       notWhoDid: ['open'],
       most: 99,
@@ -316,7 +336,7 @@ export const cadreAppointment = procedure({
     uphold: { words: say('反映属实，不予任用', 'It holds: do not appoint'), from: 'OBJECTED', by: 'head', to: 'STOPPED', form: 'answer' },
     takeOffice: {
       words: say('办理任职', 'Put into office'),
-      from: ['PUBLIC', 'READY'],
+      from: ['NOTICED', 'READY'],
       by: 'office',
       form: 'office',
       to: [{ when: 'answers.promotes && !answers.elected', to: 'ON_TRIAL' }, { to: 'IN_OFFICE' }],

@@ -2,14 +2,14 @@
 import { accountsNear, addFact, endFact, factsOf, getFile, isNearAny, look } from '#cadres'
 import { type Consequences, listedIn, type Whole } from '#cases'
 import { holds } from '#contract/roles'
-import { shownSince, withdrawNotice } from '#exchange'
+import { withdrawNotice } from '#exchange'
 import { cannot, type Context, DomainError, hashOf, idOf, type Node, type Sentence, type Services, wrong } from '#platform'
 import type { Answers } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { decisionOn, findingsOf, onTrialUntil, recommendedUntil, type Votes } from '#rules/appointment'
 import { type Board, boardOf, holdsOn, rungOf, textOf } from './board.ts'
 import { lockPositions, runningFor } from './establishment.ts'
-import { publish, stoodOutside } from './notice.ts'
+import { daysOutside, publish } from './notice.ts'
 import { idIn, officeOf } from './people.ts'
 
 const together = (sentences: readonly Sentence[]): Sentence => ({
@@ -142,6 +142,7 @@ const steps: Readonly<Record<string, Brings>> = {
     return { outcome, count: sentence }
   },
   publish,
+  clear: (ctx, _office, whole) => daysOutside(ctx, whole),
   async takeOffice(ctx, office, whole, said) {
     const { answers } = whole.life
     if (answers['promotes'] === true && said['elected'] === true && !holds(ctx.post.role, 'decide:personnel', true))
@@ -151,13 +152,12 @@ const steps: Readonly<Record<string, Brings>> = {
         '选举产生的不设试用期，所以这一步请负责人办理；负责人的“今天”上也有这件事。',
         'An election takes the probation away, so a head takes this step. It is on their Today too.',
       )
-    const stood = answers['promotes'] === true ? { stood: stoodOutside(await shownSince(ctx, whole.id), dayOf(ctx.now), whole.county) } : {}
     await lockPositions(ctx, office)
     const board = await boardOf(ctx, office)
     check(board, answers, 'office')
     const since = board.when.on
     const trial = answers['promotes'] === true && said['elected'] !== true ? { trialUntil: onTrialUntil(since, whole.county).day } : {}
-    return { since, ...trial, ...stood, ...leftBy(board, answers) }
+    return { since, ...trial, ...leftBy(board, answers) }
   },
 }
 

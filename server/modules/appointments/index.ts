@@ -1,11 +1,13 @@
 /** Appointments 任免: the establishment, moves, selection and appointment, travel abroad. Intranet only. */
 import { consequences, finders } from '#cases'
 import * as contract from '#contract/appointments'
+import { whenShown } from '#exchange'
 import { handlePaper } from '#papers'
 import { done, handle, type Module } from '#platform'
 import { ofAppointments } from './appointment.ts'
 import { abolish, getEstablishment, kinTasks, simulate } from './establishment.ts'
 import { appointmentForm } from './form.ts'
+import { countNotice } from './notice.ts'
 import { files, positions } from './people.ts'
 import { seed } from './seed.ts'
 import { certificates, listDocuments, ofJourneys } from './travel.ts'
@@ -23,6 +25,7 @@ export const appointments: Module = {
   provides() {
     consequences.set('cadre-appointment', ofAppointments)
     consequences.set('cadre-travel', ofJourneys)
+    whenShown.set('appointments', countNotice)
     finders.set('appointments.positions', positions)
     finders.set('appointments.files', files)
     finders.set('appointments.certificates', certificates)

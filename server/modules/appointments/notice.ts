@@ -1,12 +1,13 @@
 /** 任前公示: the one text of an appointment that leaves the intranet, and how long it has stood outside. */
+import { randomUUID } from 'node:crypto'
 import { look } from '#cadres'
-import type { Whole } from '#cases'
+import { moveByItself, readWhole, type Whole } from '#cases'
 import { ethnicities } from '#contract/codes'
 import { sexes } from '#contract/personnel'
-import { release } from '#exchange'
-import { cannot, type Context, type Node, type Sentence, type Services, wrong } from '#platform'
+import { release, shownSince } from '#exchange'
+import { type Context, type Node, type Services, sql, wrong } from '#platform'
 import { type Answers, isChosen } from '#procedures'
-import { dayInWords, dayOf, tooPersonal } from '#rules'
+import { dayOf, tooPersonal } from '#rules'
 import { noticeDays, noticeUntil } from '#rules/appointment'
 import { holdsOn, textOf } from './board.ts'
 import { idIn } from './people.ts'
@@ -49,17 +50,19 @@ export async function publish(
   return { notice: text }
 }
 
-/** @param shown what the extranet has said of it @throws DomainError WRONG_STATE until its last day has passed */
-export function stoodOutside(shown: { fromOn: string; untilOn: string } | undefined, today: string, county: string): Sentence {
-  if (shown === undefined)
-    throw cannot(
-      'WRONG_STATE',
-      '还不知道公示哪天在外网公开。请把数据包送到外网，再导入外网发回的数据包。',
-      'It is not known yet that the notice stands outside: carry a package there, and import the one that comes back.',
-    )
+/** The last day of the notice and how it is counted; nothing until the extranet has said since when it stands. */
+export async function daysOutside(ctx: Context, { id, county }: Whole): Promise<Answers> {
+  const shown = await shownSince(ctx, id)
+  if (shown === undefined) return {}
   const { day, sentence } = noticeUntil(shown.fromOn, county)
-  const last = day > shown.untilOn ? day : shown.untilOn
-  if (today > last) return sentence
-  const { zh, en } = dayInWords(last, today)
-  throw cannot('WRONG_STATE', `${sentence.zh}。${zh}过后才能任职。`, `${sentence.en}. The office is taken after ${en}.`)
+  return { publicUntil: day > shown.untilOn ? day : shown.untilOn, stood: sentence }
+}
+
+/** The extranet has told the days of a notice: its appointment now waits for the last of them. */
+export async function countNotice(ctx: Context, services: Services, id: string): Promise<void> {
+  const which = sql`k.id = ${id} and k.procedure = 'cadre-appointment'`
+  if ((await ctx.find(sql`select from cases.case k where ${which}`)) === undefined) return
+  const whole = await readWhole(ctx, services, which, true)
+  const days = await daysOutside(ctx, whole)
+  if (days['publicUntil'] !== undefined) await moveByItself(ctx, services, whole, 'shown', randomUUID(), days)
 }

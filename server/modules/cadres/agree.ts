@@ -3,7 +3,7 @@ import { holds } from '#contract/roles'
 import { type Context, mustAgree, type Node, type Services, sql } from '#platform'
 import { accountsNear } from './file.ts'
 
-type Wish = Pick<Parameters<typeof mustAgree>[2], 'operation' | 'about' | 'asked' | 'matter'>
+type Wish = Pick<Parameters<typeof mustAgree>[2], 'operation' | 'about' | 'asked' | 'matter' | 'fetched'>
 
 /**
  * Goes on once a head of the office has agreed who is not near to these files. One above is asked only where the office has no such head.

@@ -1,7 +1,8 @@
 /** Finding files, their archive, the three ages and the form, through HTTP. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { getCadre, listFileLooks, putUnit } from '#contract/cadres'
+import { decideAgreement, listAgreements } from '#contract/agreements'
+import { getCadre, listFileLooks, putCadre, putFact, putUnit } from '#contract/cadres'
 import * as dossier from '#contract/dossier'
 import { getFile } from '#contract/files'
 import type { QueryIn } from '#contract/operation'
@@ -9,6 +10,7 @@ import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
 import { keepRoster } from '#members'
 import { sql } from '#platform'
+import { agreed } from '../../test/agreed.ts'
 import { portrait, usualForm } from '../../test/approvalForm.ts'
 import { openFile, writeFact } from '../../test/cadres.ts'
 import { approvalFormOf, archiveOf, enterPaper, paperBody, rosterMember } from '../../test/dossier.ts'
@@ -92,6 +94,8 @@ test('the form names the unit of a civil servant who holds a grade and no office
   await writeFact(officer, file, { kind: 'GRADE', from: '2020-03-01', answers: { grade: 'CLERK_1' } })
   const { text } = readPdf((await officer.call(dossier.getApprovalForm, { params: file, query: { ...query, format: 'pdf' } })) as Buffer)
   expect(text).toMatch(/甲县水务局干部，一级科员.*2020.03--甲县水务局干部/s)
+  const { items } = await officer.call(dossier.listCadres, { params: office, query: { ...query, q: '水务局' } })
+  expect(items).toMatchObject([{ holds: ['甲县水务局一级科员'] }])
 })
 
 test('a birthday that differs between two papers: the earliest is proposed, and only the head decides, with a reason', async () => {
@@ -182,4 +186,55 @@ test('a form comes in after a preview, once, and goes out saying the same; each 
   expect(items.map(({ mark }) => text.includes(mark))).toEqual([true, false])
   const forTravel = await officer.refusal(dossier.getApprovalForm, { params, query: { purpose: 'ABROAD', format: 'xlsx' } })
   expect(forTravel.code).toBe('NOT_FOR_PURPOSE')
+})
+
+const anew = () => ({ ...office, cadreId: randomUUID() })
+const codeOf = async (asked: ReturnType<Person['ask']>) => ((await asked).body as { code?: string }).code ?? 'done'
+const importing = (form: Partial<typeof usualForm>) => ({ params: anew(), body: formAsLrmx({ ...usualForm, ...form }, '') })
+
+test('nobody gets a second, clean file: by hand, by renaming, from the roster or from a form; a namesake takes a head', async () => {
+  await fileOf('吴刚')
+  const [same, other] = [randomUUID(), randomUUID()]
+  const members = [{ ...rosterMember(same, '吴刚'), bornOn: '1977-03-12' }, rosterMember(other, '吴刚')]
+  await home.inside((ctx) => keepRoster(ctx, home.house.services.secrets, home.node('甲村党支部'), members))
+  const naming = (name: string) => ({ params: anew(), body: { name, sex: 'MALE' } }) as const
+  const renaming = { params: await fileOf('吴钢'), body: { name: '吴刚', sex: 'MALE', version: 1 } } as const
+  const codes = []
+  for (const memberId of [same, other])
+    codes.push(await codeOf(officer.ask(dossier.openFromRoster, { params: anew(), body: { memberId } })))
+  for (const bornIn of ['1977-03', '1985-01'])
+    codes.push(await codeOf(officer.ask(dossier.importLrmx, importing({ name: '吴  刚', bornIn }))))
+  codes.push(await codeOf(officer.ask(putCadre, renaming)))
+  for (const name of ['吴刚', '吴 刚', '吴刚（小）2']) codes.push(await codeOf(officer.ask(putCadre, naming(name))))
+  expect(codes.join(' ').replaceAll('AGREEMENT_NEEDED', 'two')).toBe('HAS_FILE two HAS_FILE two HAS_FILE two two two')
+
+  await fileOf('吴强')
+  const namesake = naming('吴强')
+  for (const { id } of (await head.call(listAgreements)).others)
+    await head.call(decideAgreement, { params: { agreementId: id }, body: { agreed: false, reason: '同一人' } })
+  await agreed(head, () => officer.call(putCadre, namesake))
+  const born = (bornOn: string) =>
+    officer.ask(putFact, {
+      params: { ...namesake.params, factId: randomUUID() },
+      body: { kind: 'PARTICULARS', from, answers: { bornOn, ethnicity: '01' } },
+    })
+  expect([await codeOf(born('1977-03-12')), await codeOf(born('1977-03-13'))]).toEqual(['HAS_FILE', 'done'])
+  await writeFact(head, await fileOf('罗小川'), { kind: 'KIN', from, answers: { relation: '母亲', name: '罗文英' } })
+  expect(await codeOf(head.ask(putCadre, naming('罗小川')))).toBe('OWN_FILE')
+})
+
+test('no new file is kept from a head by one hand: not by the kin on a form, its name, or its link to the roster', async () => {
+  const kinOf = (name: string) => [{ relation: '表姐', name, bornIn: '', politics: '', work: '' }]
+  await fileOf('郑斌')
+  const cousin = importing({ name: '钱进', kin: kinOf('罗文英') })
+  expect.soft(await codeOf(officer.ask(dossier.importLrmx, cousin))).toBe('AGREEMENT_NEEDED')
+  await agreed(head, () => officer.call(dossier.importLrmx, { ...cousin, params: anew() }))
+  expect((await officer.call(dossier.listCadres, { params: office, query: { ...query, q: '钱进' } })).items).toHaveLength(1)
+  const memberId = randomUUID()
+  await home.inside((ctx) => ctx.query(sql`update platform.account set subject_id = ${memberId} where id = ${head.accountId}`))
+  const codes = [await codeOf(officer.ask(dossier.importLrmx, importing({ name: '罗文英', kin: kinOf('郑斌') })))]
+  await writeFact(officer, await fileOf('罗文英'), { kind: 'KIN', from, answers: { relation: '表弟', name: '孙小山' } })
+  for (const body of [{ name: '孙小山' }, { name: '孙大海', memberId }])
+    codes.push(await codeOf(officer.ask(putCadre, { params: anew(), body: { ...body, sex: 'MALE' } })))
+  expect(codes).toEqual(['AGREEMENT_NEEDED', 'AGREEMENT_NEEDED', 'AGREEMENT_NEEDED'])
 })

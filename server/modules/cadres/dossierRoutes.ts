@@ -20,7 +20,7 @@ const pictures = { atOnce: 2, mostWaiting: 40 }
 export const dossierRoutes = (services: Services): Handled[] => [
   handle(contract.listCadres, listCadres),
   handle(contract.openFromRoster, (ctx, call) => openFromRoster(ctx, services, call)),
-  handleInSteps(contract.importLrmx, importLrmx, pictures),
+  handleInSteps(contract.importLrmx, (call, within) => importLrmx(services, call, within), pictures),
   handlePaper(contract.getApprovalForm, (ctx, { node, params, query }) => approvalForm(ctx, services, node, { ...params, ...query })),
   handleInSteps(
     contract.putPortrait,

@@ -47,7 +47,7 @@ function isNearTo(name: RawBuilder<unknown>, subjectId: RawBuilder<unknown>): Ra
     where k.node_id = f.node_id and k.kind = 'KIN' and ${isMine} and (k.kin_id = f.id or k.answers ->> 'name' = f.name)), false)`
 }
 
-const ownFile = () =>
+export const ownFile = () =>
   cannot(
     'OWN_FILE',
     '本人和亲属的档案不能自己查阅、办理，请交给同事。',
@@ -62,6 +62,9 @@ export async function getFile(ctx: Context, office: Node, id: string, lock = fal
   if (near) throw ownFile()
   return file
 }
+
+export const isOpened = async (ctx: Context, county: string, id: string): Promise<boolean> =>
+  (await ctx.find(sql`select from cadres.file where county = ${county} and id = ${id}`)) !== undefined
 
 /** All files of an office, by name. */
 export const filesOf = (ctx: Context, office: Node): Promise<Cadre[]> =>

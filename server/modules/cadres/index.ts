@@ -7,6 +7,7 @@ import { routes } from './routes.ts'
 import { toNote } from './sealed.ts'
 import { seed } from './seed.ts'
 import { tables } from './tables.ts'
+import { toImport, watchWishes } from './wishes.ts'
 
 export {
   accountsNear,
@@ -34,12 +35,13 @@ export const cadres: Module = {
   name: 'cadres',
   tables,
   handlers: (services) => [...routes(services), ...dossierRoutes(services)],
+  provides: watchWishes,
   projections: [
     followingMoves(
       'cadres',
       tables.map(({ table }) => table),
     ),
   ],
-  tasks: async (ctx, keys) => [...(await toNote(ctx, keys)), ...(await toDecide(ctx, keys))],
+  tasks: async (ctx, keys) => [...(await toNote(ctx, keys)), ...(await toDecide(ctx, keys)), ...(await toImport(ctx, keys))],
   seed,
 }

@@ -9,3 +9,10 @@ export function kinAmong(files: readonly Cadre[], birthdayOf: (cadreId: string) 
       ? (byName.get(name) ?? []).flatMap(({ id }) => (bornOn === undefined || (birthdayOf(id) ?? bornOn) === bornOn ? [id] : []))
       : [kinId]
 }
+
+/** Kin and one's own file are known by name, so a name is kept without signs that nobody sees, and without spaces beside Chinese characters. */
+export const plainName = (name: string): string =>
+  name
+    .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')
+    .replaceAll(/(?<=\p{Script=Han})\s+|\s+(?=\p{Script=Han})/gu, '')
+    .normalize() || name

@@ -15,13 +15,16 @@ const clock = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', date
 async function record(
   ctx: Context,
   office: Node,
-  seen: { cadreId: string | null; purpose: Purpose; parts: readonly Part[]; paper: string | null },
+  {
+    id = randomUUID(),
+    ...seen
+  }: { id?: string | undefined; cadreId: string | null; purpose: Purpose; parts: readonly Part[]; paper: string | null },
 ) {
   const mark = Array.from({ length: 8 }, () => letters[randomInt(letters.length)]).join('')
   const { id: accountId, name } = ctx.account
   const by = { ...ctx.caller, purpose: purposes.words[seen.purpose].zh }
   async function write(within: Context, paper: string | null) {
-    await within.query(insert('cadres.look', { ...at(office), ...seen, paper, id: randomUUID(), accountId, byName: name, mark }))
+    await within.query(insert('cadres.look', { ...at(office), ...seen, paper, id, accountId, byName: name, mark }))
     const operation = paper === null ? 'cadres.getCadre' : 'cadres.paper.exported'
     within.audit({ operation, county: office.county, subjectId: seen.cadreId, rows: 1 }, by)
   }
@@ -41,6 +44,7 @@ export const findOpening = (ctx: Context, { county }: Node, cadreId: string) =>
  * Reads a file for a purpose, and records it.
  * @param more.only those of the purpose's parts that are needed; default: all, and the sealed one while it is open to the caller
  * @param more.paper what is made of it and taken away, as the list of exports calls it
+ * @param more.id of the record, where it must be found again
  * @throws DomainError NOT_FOUND, OWN_FILE
  */
 export async function look(
@@ -49,7 +53,7 @@ export async function look(
   office: Node,
   cadreId: string,
   purpose: Purpose,
-  more: { only?: readonly Part[]; paper?: string | undefined } = {},
+  more: { only?: readonly Part[]; paper?: string | undefined; id?: string } = {},
 ): Promise<z.output<typeof contract.CadreFile>> {
   const file = await getFile(ctx, office, cadreId)
   const opening = more.only === undefined && more.paper === undefined ? await findOpening(ctx, office, cadreId) : undefined
@@ -71,7 +75,7 @@ export async function look(
     closed: parts.filter((part) => !open.includes(part)),
     closedFields: [...without],
     opening: opening ?? null,
-    watermark: await record(ctx, office, { cadreId, purpose, parts: open, paper: more.paper ?? null }),
+    watermark: await record(ctx, office, { id: more.id, cadreId, purpose, parts: open, paper: more.paper ?? null }),
   }
 }
 

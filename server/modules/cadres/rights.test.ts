@@ -7,7 +7,7 @@ import type { Purpose } from '#contract/personnel'
 import { decideAgreement, listAgreements } from '#contract/agreements'
 import { listMyTasks } from '#contract/tasks'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
-import { setClock, sql } from '#platform'
+import { catchUp, setClock, sql } from '#platform'
 import { plantBureau } from '../../test/appointments.ts'
 import { openFile, writeFact } from '../../test/cadres.ts'
 
@@ -228,4 +228,35 @@ test('a second unit or position of the same name is more places, and takes a hea
   const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('水务局局长'))
   await head.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } })
   await officer.call(cadres.putPosition, twin)
+})
+
+test('a head who reads a wish has looked, once; no notice tells it, kin who come later do not see it, and the outcome leads to the file', async () => {
+  const file = await fileOf('许平')
+  const params = await writeFact(head, file, { kind: 'SANCTION', from, answers: { sanction: 'DEMERIT', by: '县监委', reason: '酒驾' } })
+  await writeFact(head, file, { kind: 'KIN', from, answers: { relation: '哥哥', name: '许安' } })
+  await officer.refusal(cadres.strikeFact, { params })
+  const noticesOf = async ({ accountId }: Person) => {
+    await catchUp(home.house.jobsPool, home.house.projections)
+    return JSON.stringify(await home.inside((ctx) => ctx.query(sql`select * from platform.notification where account_id = ${accountId}`)))
+  }
+  expect.soft(await noticesOf(head)).not.toContain('酒驾')
+  await head.call(listAgreements, {})
+  const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('酒驾'))
+  const { items } = await head.call(cadres.listFileLooks, { params: office, query: { q: '许平' } })
+  expect.soft(items.map(({ byName, parts }) => `${byName} ${parts.join()}`)).toEqual(['罗文英 CONDUCT', '陈思远 CONDUCT'])
+  const brother = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '许安' })
+  expect.soft(JSON.stringify(await brother.call(listAgreements, {}))).not.toContain('酒驾')
+  const agreeing = { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } }
+  expect.soft((await brother.ask(decideAgreement, agreeing)).status).not.toBe(200)
+  await head.ask(decideAgreement, agreeing)
+  expect(await noticesOf(officer)).toContain(`/console/files?purpose=KEEPING&cadre=${file.cadreId}`)
+})
+
+test('a space or a sign that nobody sees makes no other name: not of one’s own file, and not of a relative', async () => {
+  const own = { params: { ...office, cadreId: randomUUID() }, body: { name: '和\u200B春 梅', sex: 'FEMALE' } } as const
+  const herself = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '和春梅' })
+  expect.soft((await herself.ask(cadres.putCadre, own)).body).toMatchObject({ code: 'OWN_FILE' })
+  const file = await fileOf('石磊')
+  await writeFact(officer, file, { kind: 'KIN', from, answers: { relation: '妻子', name: '和 春梅' } })
+  expect((await herself.ask(cadres.getCadre, { params: file, query: { purpose: 'KEEPING' } })).body).toMatchObject({ code: 'OWN_FILE' })
 })

@@ -20,9 +20,11 @@ import { amiss, given } from '#procedures'
 import { factForms } from '#procedures/intranet'
 import { dayOf } from '#rules'
 import { knowHeads, needsHead } from './agree.ts'
-import { type Cadre, type Fact, factColumns, filesOf, getFile, keepWording, putFile, writer } from './file.ts'
+import { type Cadre, type Fact, factColumns, factsOf, getFile, isOpened, keepWording, putFile, writer } from './file.ts'
+import { plainName } from './kin.ts'
 import { findOpening, look } from './look.ts'
 import { keepsParticulars, outdoes, type Said, weighty } from './weighty.ts'
+import { doubtsAbout, namesakesOf, shutsHeadOut } from './whose.ts'
 
 type Kept = Fact & { decided: boolean; isSettled: boolean; sealed: Buffer | null }
 
@@ -50,21 +52,14 @@ async function overfills(ctx: Context, office: Node, id: string, { positionId, u
   return (await ctx.find(full)) !== undefined
 }
 
-/** Would it make a head kin to a file, and so keep them from it and from its cases? */
-async function shutsHeadOut(ctx: Context, office: Node, { kind, cadreId, kinId, answers: { name } }: Said): Promise<boolean> {
-  if (kind !== 'KIN') return false
-  const [isHead, files] = [await knowHeads(ctx, office), await filesOf(ctx, office)]
-  const kin = files.filter((file) => file.id === kinId || file.name === name)
-  return isHead({ name }) || kin.some(isHead) || (kin.length > 0 && files.some((file) => file.id === cadreId && isHead(file)))
-}
-
 /** An officer adds to a file alone. To change what it is judged by takes a head. */
-async function takesHead(ctx: Context, office: Node, id: string, before: Kept | undefined, now: Said): Promise<boolean> {
+async function takesHead(ctx: Context, office: Node, file: Cadre, id: string, before: Kept | undefined, now: Said): Promise<boolean> {
   if (before !== undefined && isGuarded(before) && (before.decided || now.kind !== 'PARTICULARS' || !keepsParticulars(before, now)))
     return true
   const others = await keptFacts(ctx, office, sql`cadre_id = ${now.cadreId} and id <> ${id}`)
   if (others.some((old) => isGuarded(old) && outdoes(now, old, dayOf(ctx.now)))) return true
-  return (await shutsHeadOut(ctx, office, now)) || overfills(ctx, office, id, now)
+  if (now.kind === 'KIN' && (await shutsHeadOut(ctx, office, file, [{ name: now.answers['name'], kinId: now.kinId }]))) return true
+  return overfills(ctx, office, id, now)
 }
 
 /** A fact as the head who is asked reads it, with whatever it is linked to. */
@@ -111,22 +106,40 @@ function whoInWords({ name, sex }: Pick<Cadre, 'name' | 'sex'>, also: readonly S
   return { zh: all.map(({ zh }) => zh).join('，'), en: all.map(({ en }) => en).join(', ') }
 }
 
-/** Whose file it is decides who is kin and who sees its looks: once something in it is settled, or to make it a head's, that takes a head. */
+/** Goes on where there is no doubt about a new file, or a head has agreed. */
+export async function agreeOnNewFile(
+  ctx: Context,
+  services: Services,
+  office: Node,
+  who: Pick<Cadre, 'name' | 'sex'>,
+  { doubts, cadreIds, ...wish }: Awaited<ReturnType<typeof doubtsAbout>> & Omit<Parameters<typeof needsHead>[4], 'about'>,
+): Promise<void> {
+  if (doubts.length === 0) return
+  const { zh, en } = whoInWords(who, doubts)
+  const about = { zh: `建立档案：${zh}`, en: `Open a file: ${en}` }
+  await needsHead(ctx, services, office, cadreIds, { matter: [office.id, who.name], ...wish, about })
+}
+
+/** Whose file it is decides who is kin and who sees its looks: once something in it is settled, or where there is a doubt, that takes a head. */
 export async function putCadre(ctx: Context, services: Services, { node, params, body }: Call<typeof contract.putCadre>): Promise<Cadre> {
-  const { cadreId } = params
-  const { version, ...now } = body
-  const before = version === undefined ? undefined : await getFile(ctx, node, cadreId, true)
+  const { cadreId: id } = params
+  const named = { ...body, name: plainName(body.name) }
+  const { version, ...now } = named
+  const wish = { operation: contract.putCadre, asked: { params, body } }
+  const before = version === undefined ? undefined : await getFile(ctx, node, id, true)
+  if (!(await isOpened(ctx, node.county, id)))
+    await agreeOnNewFile(ctx, services, node, now, { ...(await doubtsAbout(ctx, node, { id, ...now })), ...wish })
   if (before !== undefined && sentAgain(before, {}, now, version) === undefined) {
-    const isHeads = (await knowHeads(ctx, node))(now)
-    const also = [
-      ...(before.memberId === now.memberId ? [] : [{ zh: '改动对应的党员', en: 'with another link to the roster' }]),
-      ...(isHeads ? [{ zh: '视为负责人本人的档案', en: 'counted as a head’s own file' }] : []),
-    ]
-    const about = changeInWords(before.name, whoInWords(before, []), whoInWords(now, also))
-    if (isHeads || (await keptFacts(ctx, node, sql`cadre_id = ${cadreId}`)).some(({ isSettled }) => isSettled))
-      await needsHead(ctx, services, node, [cadreId], { operation: contract.putCadre, about, asked: { params, body } })
+    const facts = await keptFacts(ctx, node, sql`cadre_id = ${id}`)
+    const bornOn = (await factsOf(ctx, node, ['PARTICULARS'], [id])).at(-1)?.answers['bornOn']
+    const { doubts, cadreIds } = await doubtsAbout(ctx, node, { id, ...now }, { bornOn })
+    if ((await knowHeads(ctx, node))(now)) doubts.push({ zh: '视为负责人本人的档案', en: 'counted as a head’s own file' })
+    const linked = before.memberId === now.memberId ? [] : [{ zh: '改动对应的党员', en: 'with another link to the roster' }]
+    const about = changeInWords(before.name, whoInWords(before, []), whoInWords(now, [...linked, ...doubts]))
+    if (doubts.length > 0 || facts.some(({ isSettled }) => isSettled))
+      await needsHead(ctx, services, node, [id, ...cadreIds], { ...wish, about })
   }
-  return putFile(ctx, node, cadreId, body)
+  return putFile(ctx, node, id, named)
 }
 
 /** @throws DomainError INVALID naming the field, when the office has no such row */
@@ -162,6 +175,7 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
     sql<{ unitId: string }>`select unit_id from cadres.position where county = ${node.county} and id = ${positionId}::uuid`,
   )
   const [answers, unitId] = [given(factForms[kind], body.answers), seat?.unitId ?? body.unitId]
+  if (kind === 'KIN') answers['name'] = plainName(String(answers['name']))
   const [kept] = await keptFacts(ctx, node, sql`id = ${id}`)
   const before = kept?.sealed ? { ...kept, answers: JSON.parse(secrets.open(kept.sealed)) as Fact['answers'] } : kept
   if (
@@ -172,7 +186,9 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
   if (before === undefined && version !== undefined) throw new DomainError('NOT_FOUND')
   if (before !== undefined) await mustBeOpen(ctx, node, before)
   const now = { cadreId, kind, from, until, answers, unitId, positionId, kinId }
-  if (await takesHead(ctx, node, id, before, now))
+  if (kind === 'PARTICULARS' && answers['bornOn'] !== before?.answers['bornOn'])
+    await namesakesOf(ctx, node, file, answers['bornOn'], 'body.answers.bornOn')
+  if (await takesHead(ctx, node, file, id, before, now))
     await agreeOnFact(ctx, services, node, file, { before, now, operation: contract.putFact, asked: { params, body } })
   if (before !== undefined) await keepWording(ctx, node, id)
   const said = partOf[kind] === 'SEALED' ? { answers: {}, answersSealed: secrets.seal(JSON.stringify(answers)) } : { answers }

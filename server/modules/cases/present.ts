@@ -129,6 +129,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
   const agreed = isAgreed(defined, stateOf(life))
   const waits = waitsFor(defined, life)
   const awaited = [...waits].filter(([side]) => !agreed || reader.sides.includes(side))
+  const until = waits.size === 0 && state?.end === undefined ? waitOf(defined, life).due?.day : undefined
   const can = (step: string, side: string) =>
     refusalOf(defined, life, { step, side, who, on: today, at: ctx.now.toISOString() }) === undefined
   return {
@@ -168,6 +169,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
         yours,
       }
     }),
+    ...(until !== undefined && { until }),
     agreed,
     clocks: (state?.end === undefined ? clocksOf(defined, life) : []).map((clock) => ({
       words: clock.words,

@@ -12,7 +12,7 @@ import { streams } from './streams.ts'
 export { enterItems }
 export { describeFile } from './describe.ts'
 export { backupDays } from './emptying.ts'
-export { release, shownSince, standingNotices, withdrawNotice } from './notice.ts'
+export { release, shownSince, standingNotices, whenShown, withdrawNotice } from './notice.ts'
 export { pairDemo } from './roster.ts'
 export { isPaired, send, type Stream, streams } from './streams.ts'
 

@@ -46,13 +46,19 @@ function daysOnArrival({ fromOn, untilOn }: Days, today: string, county: string)
   return { fromOn: today, untilOn: last > shifted ? last : shifted }
 }
 
+/** Who is told when the days of a notice have come in, by the name of their module; filled in `Module.provides`. */
+export const whenShown = new Map<string, (ctx: Context, services: Services, id: string) => Promise<void>>()
+
 export const noticesShown: Stream<z.output<typeof Shown>> = {
   name: 'notice-shown',
   words: { zh: '公示实际公开的日期', en: 'Days on which notices really stand' },
   from: 'extranet',
   schema: Shown,
   line: ({ fromOn, untilOn }) => `${fromOn} 至 ${untilOn}`,
-  receive: async (ctx, _services, id, days) => void (await keep(ctx, 'exchange.notice_shown', id, days)),
+  async receive(ctx, services, id, days) {
+    await keep(ctx, 'exchange.notice_shown', id, days)
+    for (const follow of whenShown.values()) await follow(ctx, services, id)
+  },
 }
 
 export const notices: Stream<Notice> = {

@@ -12,6 +12,7 @@ import { routes } from './routes.ts'
 import { seed } from './seed.ts'
 
 export { addActs } from './acts.ts'
+export { type WatchedWish, watchedWishes } from './agreements.ts'
 
 export const identity: Module = {
   name: 'identity',

@@ -112,6 +112,7 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
       <p>
         <b>{[isAboutMember(whole.procedure) && nameIn(opening?.answers), say(whole.words)].filter(Boolean).join(' · ')}</b> ·{' '}
         {say(whole.stateWords)}
+        {whole.until !== undefined && ` · ${t('console.cases.standsUntil', { day: showDay(whole.until, language) })}`}
       </p>
       {whole.waitsFor.map(({ name, stands, due, time, late, yours }) => (
         <p key={`${name.zh} ${stands?.zh}`} className={yours ? undefined : 'quiet'}>

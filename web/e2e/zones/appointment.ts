@@ -71,13 +71,14 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
   expect(form.suggestedFilename()).toBe('干部任免审批表-普永祥.xlsx')
 
   await desk.reload()
-  await take(desk, '发布公示', { 有意见向哪里反映: '县委组织部干部监督科，0873-5221234' }, '公示中')
+  await take(desk, '发布公示', { 有意见向哪里反映: '县委组织部干部监督科，0873-5221234' }, '公示待交换员')
   await Promise.all([desk, head].map((page) => page.context().close()))
 }
 
 /** Once the extranet's answer is in, and five working days have passed since the notice arrived there. @returns the day after the probation */
 export async function takeOffice(zones: Zones): Promise<string> {
-  const desk = await find(zones, 'officer', '公示中')
+  await doWhole(zones.inner.house, 'cases.keepTime')
+  const desk = await find(zones, 'officer', '公示期满')
   await take(desk, '办理任职', { 文号: '金干任〔12〕号', 任职谈话: '罗文英', 选举产生: ['否'] }, '试用期')
   await desk.getByRole('link', { name: '任职通知' }).waitFor()
   await inBothThemes(desk, 'appointment-in-office')

@@ -3,6 +3,7 @@ import Builder from 'fast-xml-builder'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 import { wrong } from '#platform'
 import { isDay } from '#rules'
+import { plainName } from '../kin.ts'
 import { type ApprovalForm, type CareerLine, isMonth, periodOf, type Schooling } from './content.ts'
 import { asPortrait } from './portrait.ts'
 
@@ -145,7 +146,7 @@ export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalFo
   const items = elementsOf(person['JiaTingChengYuan'])['Item']
   const filledOn = text('TianBiaoShiJian').replace(/^(\d{4})\D?(\d\d)\D?(\d\d)$/, '$1-$2-$3')
   return {
-    name: text('XingMing'),
+    name: plainName(text('XingMing')),
     sex: text('XingBie'),
     bornIn: monthOf(text('ChuShengNianYue')),
     ethnicity: text('MinZu'),
@@ -172,7 +173,7 @@ export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalFo
     kin: (Array.isArray(items) ? items.map(elementsOf) : [])
       .map((one) => ({
         relation: textOf(one, 'ChengWei'),
-        name: textOf(one, 'XingMing'),
+        name: plainName(textOf(one, 'XingMing')),
         bornIn: monthOf(textOf(one, 'ChuShengRiQi')),
         politics: textOf(one, 'ZhengZhiMianMao'),
         work: textOf(one, 'GongZuoDanWeiJiZhiWu'),
