@@ -50,7 +50,7 @@ export async function shutsHeadOut(
 }
 
 /**
- * What a head must weigh before a file gets this name or link; nothing, where an officer does it alone. It tells nothing of what other files say.
+ * What a head must weigh before a file gets this name or link; nothing, where an officer does it alone.
  * @returns `cadreIds`: the files that whoever agrees must not be near to
  * @throws DomainError HAS_FILE, OWN_FILE
  */
@@ -68,6 +68,7 @@ export async function doubtsAbout(
   const isKin =
     (await factsOf(ctx, office, ['KIN'], ofHeads)).some(({ answers }) => answers['name'] === who.name) ||
     (await shutsHeadOut(ctx, office, who, relatives))
+  if (isKin) await exported(ctx, office, 'KEEPING', ['FAMILY'], null)
   const isHeads = isHead(who) && !isHead({ name: who.name })
   const doubts = [
     cadreIds.length > 0 && { zh: '本级已有同名的档案，须确认不是同一人', en: 'a file of this name exists, so it must be another person' },

@@ -64,7 +64,7 @@ export function Naming({ file, before, onDone }: OpeningProps & { before?: Retur
 
 export function FromLrmx({ file, onDone }: OpeningProps) {
   const t = useT()
-  const { lineOf } = useFactForms(file.organisationId)
+  const { answersOf, lineOf } = useFactForms(file.organisationId)
   const { run, busy, problem } = useAction(importLrmx)
   const [tried, setTried] = useState<ReturnsOf<typeof importLrmx> & { body: File }>()
   function preview([body]: File[]) {
@@ -84,7 +84,7 @@ export function FromLrmx({ file, onDone }: OpeningProps) {
         </Choose>
       </div>
       <Refusal problem={problem} />
-      {tried && (
+      {tried && problem?.code !== 'AGREEMENT_NEEDED' && (
         <>
           <h3>{tried.name}</h3>
           <ul className="inset points">
@@ -95,9 +95,14 @@ export function FromLrmx({ file, onDone }: OpeningProps) {
           <ol className="dossier-lines">
             {tried.facts.map((fact) => (
               <li key={JSON.stringify(fact)}>
-                <time>{periodOf(fact)}</time>
+                <time>{fact.kind !== 'PARTICULARS' && fact.kind !== 'KIN' && periodOf(fact)}</time>
                 <span>
-                  <b>{t(factKinds.words[fact.kind])}</b> {lineOf(fact)}
+                  <b>{t(factKinds.words[fact.kind])}</b>{' '}
+                  {fact.kind === 'PARTICULARS'
+                    ? answersOf(fact)
+                        .map((row) => row.join(' '))
+                        .join(' · ')
+                    : lineOf(fact)}
                 </span>
               </li>
             ))}

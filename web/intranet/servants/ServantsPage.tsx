@@ -149,13 +149,16 @@ function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | 
   const paper = useFile(() => callForFile(getRegistrationPaper, { params: { organisationId, cadreId } }))
   if (begun !== undefined)
     return (
-      <Beginning
-        organisationId={organisationId}
-        procedure={begun}
-        known={{ person: { entryId: cadreId, name: servant.name, organisationId } }}
-        onOpened={onCase}
-        onClose={() => begin(undefined)}
-      />
+      <>
+        <h3>{t(`servants.begin.${begun}`)}</h3>
+        <Beginning
+          organisationId={organisationId}
+          procedure={begun}
+          known={{ person: { entryId: cadreId, name: servant.name, organisationId } }}
+          onOpened={onCase}
+          onClose={() => begin(undefined)}
+        />
+      </>
     )
   const [is] = standingOf(servant, today)
   const main = is === 'due' ? ['grade-promotion'] : is === 'trial' && (trialUntil ?? '') < today ? ['servant-probation'] : []
