@@ -5,7 +5,7 @@ import { vocabulary } from './vocabulary.ts'
 import { Day, Done, Id, idParams, line, page, PageQuery, Sentence, text } from './words.ts'
 
 export const judgingStates = vocabulary({
-  ARRIVED: { zh: '待隐名、请专家', en: 'To be blinded and given to reviewers' },
+  ARRIVED: { zh: '待隐名、请专家', en: 'Needs reviewers' },
   REVIEWED: { zh: '专家评审中', en: 'With the reviewers' },
   TO_DECIDE: { zh: '待审定', en: 'To be decided' },
   CHOSEN: { zh: '评审通过', en: 'Chosen' },

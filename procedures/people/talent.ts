@@ -161,7 +161,11 @@ export const talent = procedure({
       },
     },
     tranche: {
-      amount: { words: { zh: '这一笔拨了多少？', en: 'How much was paid?' }, short: { zh: '本笔金额', en: 'Tranche' }, type: 'money' },
+      amount: {
+        words: { zh: '这一笔拨了多少元？', en: 'How many yuan were paid?' },
+        short: { zh: '本笔金额', en: 'Tranche' },
+        type: 'money',
+      },
       voucher: { words: { zh: '拨款凭证号', en: 'Number of the voucher' }, short: { zh: '凭证号', en: 'Voucher' }, type: 'text' },
       paid: { words: { zh: '累计已拨', en: 'Paid so far' }, type: 'money', brought: true },
     },

@@ -9,7 +9,7 @@ import { getShown, listShown } from '#contract/shown'
 import { type OpenTestHouse, openTestHouse, type Person } from '#house'
 import { sql } from '#platform'
 import { checkCharacter } from '#rules'
-import { type Desk, chosen, deskAt, fillOffices, paperOf } from '../../test/offices.ts'
+import { type Desk, chosen, deskAt, deskOf, fillOffices, paperOf } from '../../test/offices.ts'
 import { doWhole } from '../../test/passTime.ts'
 
 const [province, prefecture, county] = ['530000000000', '532500000000', '532530000000']
@@ -139,6 +139,7 @@ test('where an objection is upheld the applicant is heard before it ends', async
   expect(await desks.province.waiting()).toEqual(['对公示人选提异议：核实中'])
   await desks.province.take(objection.id, 'uphold', { finding: '经核实，署名有误' })
   await desks.province.take(id, 'question', { charge: '两篇论文的署名有误' })
+  expect(await deskOf(applicant, '').waiting()).toEqual(['申报兴滇英才支持计划：说明'])
   const { entries } = await applicant.call(contract.getMyCase, { params: { caseId: id } })
   expect(entries.at(-1)?.answers).toEqual({ charge: '两篇论文的署名有误' })
   const explain = { step: 'explain', seen: entries.length, answers: { hearing: '署名是编辑部加的' } }

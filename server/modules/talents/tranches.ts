@@ -1,6 +1,7 @@
 /** Money by tranche: each is a step of the application, and says what has been paid so far. */
 import type { Consequences } from '#cases'
 import { wrong } from '#platform'
+import { dated } from '#rules'
 
 export const ofApplications: Partial<Consequences> = {
   /** @throws DomainError INVALID for nothing, and for a voucher that was noted before */
@@ -13,8 +14,8 @@ export const ofApplications: Partial<Consequences> = {
       throw wrong(
         'INVALID',
         'body.answers.voucher',
-        `这张凭证${same.on}已经登记过，请核对凭证号。`,
-        `This voucher was noted on ${same.on}; check its number.`,
+        `这张凭证${dated(same.on).zh}已经登记过，请核对凭证号。`,
+        `This voucher was noted on ${dated(same.on).en}; check its number.`,
       )
     return { paid: before.reduce((sum, { answers }) => sum + Number(answers['amount']), Number(amount)) }
   },
