@@ -33,6 +33,7 @@ export function merge(base: Fields | undefined, mine: Fields, theirs: Fields): M
       merged.fields[field] = their
       merged.taken.push(field)
     } else if (base !== undefined && same(their, before)) merged.fields[field] = my
+    else if (withinAMinute(my, their)) merged.fields[field] = their
     else {
       merged.fields[field] = their
       merged.conflicts.push({ field, mine: my, theirs: their })
@@ -42,6 +43,10 @@ export function merge(base: Fields | undefined, mine: Fields, theirs: Fields): M
 }
 
 const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/
+
+/** People write minutes, and a phone's clock is corrected by seconds: between two such moments there is nothing to decide. */
+const withinAMinute = (a: unknown, b: unknown): boolean =>
+  typeof a === 'string' && typeof b === 'string' && moment.test(a) && moment.test(b) && Math.abs(Date.parse(a) - Date.parse(b)) < 60_000
 
 /** Do two values say the same? A moment may be written in two time zones; nothing is like null. */
 export function same(a: unknown, b: unknown): boolean {

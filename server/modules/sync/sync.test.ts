@@ -148,6 +148,16 @@ describe('a clock that is days off', () => {
     const sent = act(recorder, meetings.startGathering, { params: planned, body: { at: wrong() } }, { deviceAt: wrong(), offsetMs: null })
     expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'DONE', answer: { state: 'IN_PROGRESS' } })
   })
+
+  // Was: the recorder had to choose between 20:05 and 20:05.
+  test('leaves nothing to decide where the start was corrected by seconds', async () => {
+    const whole = await recorder.call(meetings.getGathering, { params })
+    const after = (seconds: number) => new Date(Date.parse(whole.actualStart ?? '') + seconds * 1000).toISOString()
+    const seen = documents[recording.putRecord.id]?.content(whole)
+    const base = { ...seen, actualStart: after(3) }
+    const body = { ...seen, actualStart: after(-20), actualEnd: after(30), hostId: roster[0], minutes: '巡边排班' }
+    expect(await recorder.call(putAct, act(recorder, recording.putRecord, { body, base }))).toMatchObject({ outcome: 'DONE' })
+  })
 })
 
 describe('a plan that two changed', () => {
