@@ -65,7 +65,9 @@ const kinds = {
   },
   'FLOW-REPORT': {
     tells: ['MEMBER'],
-    from({ outOn, lastReportOn }, today) {
+    from({ outOn, expectedBackOn, lastReportOn }, today) {
+      // Not of a trip of less than half a year, unless it goes on past its day.
+      if (expectedBackOn !== null && today <= expectedBackOn && expectedBackOn < addMonths(outOn, 6)) return null
       const year = today.slice(0, 4)
       return outOn < `${year}-07-01` && (lastReportOn ?? '') < `${year}-01-01` ? `${year}-01-01` : null
     },
