@@ -26,6 +26,7 @@ const days: [name: string, moment: Date][] = [
   ['today', new Date()],
   ["New Year's Eve, last minutes of year, quarter and month", next(each('12-31'), '23:48')],
   ['1 January, first minutes of the year', next(each('01-01'), '00:02')],
+  ['early in a quarter, when nothing is due and the year has no records', next(each('01-05'), '10:00')],
   ['Spring Festival', next((n) => calendar.getSolarDateFromLunar(`${n}-01-01`).date, '10:00')],
   ['29 February', next((n) => (isLeap(n) ? `${n}-02-29` : undefined), '10:00')],
   ['last minutes of a month', next(each('05-31'), '23:48')],

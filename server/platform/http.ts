@@ -14,6 +14,7 @@ import { Batch } from './batch.ts'
 import { JsonText } from './body.ts'
 import type { Caller } from './caller.ts'
 import { carrier } from './carry.ts'
+import { clockAhead } from './clock.ts'
 import type { Context } from './context.ts'
 import { transact, transactAgain } from './transact.ts'
 import type { Pool } from './database.ts'
@@ -223,6 +224,8 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
     if (operation.nameless !== true) parts.rightOfWay.claim()
     const result = await run(call)
     reply.headers(protectiveHeaders)
+    // Phones set their clocks by it, and Node would tell the real time.
+    if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
     if (operation.anySite === true) reply.headers({ 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' })
     if (carried.send()) return
     if (parts.checkAnswers) judgeAnswer(operation, result)

@@ -31,7 +31,7 @@ let browser: Browser
 /** The day of the story with this number, counted so that the last is today. */
 let dayNumber: (n: number) => string
 beforeAll(async () => {
-  faces = await openFaces()
+  faces = await openFaces({ dutyDue: true })
   browser = noOldChromium === undefined ? await launch([], 'old') : faces.browser
   const today = dayOf(new Date())
   dayNumber = (n) => addDays(today, n - days)

@@ -131,7 +131,11 @@ test(
     await tabTo(secretary, '确认记录')
     await secretary.keyboard.press('Enter')
     await secretary.locator('.gathering-head', { hasText: '已确认' }).waitFor()
-    await secretary.locator('.fulfilled').getByText('2026').first().waitFor()
+    await secretary
+      .locator('.fulfilled')
+      .getByText(/20\d\d/)
+      .first()
+      .waitFor()
     await keepPicture(secretary, 'console-confirmed-dark')
     expect(await barriers(secretary)).toEqual([])
     await tabTo(secretary, '写一条更正')

@@ -7,11 +7,13 @@ import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
+import { demoId } from '#organisations'
 import { clockAhead, dateAhead, type House, readConfig } from '#platform'
 import { openWitness } from '#witness'
 import { serveFaces } from '../../server/faces.ts'
 import { openYigongli } from '../../server/open.ts'
 import { asFiles, databaseUrl, onServer } from '../../server/test/database.ts'
+import { doWhole } from '../../server/test/passTime.ts'
 import { type Age, launch } from './browser.ts'
 
 /** Pictures of every page, kept by a run with PICTURES=1: they cost a minute. */
@@ -52,14 +54,29 @@ interface Story {
   ownClock?: boolean
   /** Its devices have a camera and a microphone, which Chromium makes up. */
   cameras?: boolean
+  /** It looks at a duty on the phone's home, and early in a quarter none is near its end: here the county reminds from the first day. */
+  dutyDue?: boolean
 }
 
+/** A provision of 金平县; the duties of 隔界村 are to be looked at again. */
+const remindEarly = `
+  insert into provisions.provision (id, county, rule_id, from_day, params, source, by_name, content_hash)
+  values (gen_random_uuid(), '532530', 'DUTY-DUE-SOON', '2020-01-01', '{"MONTH": 10, "QUARTER": 91, "YEAR": 365}', '边境村早安排', '杨志强', '');
+  update duties.outlook set look_again_on = '2000-01-01' where organisation_id = '${demoId('branch', '隔界村')}'`
+
 /** Opens the house with the demo, its worker running. Call it in `beforeAll`, and `close` in `afterAll`. */
-export async function openFaces({ age = 'today', offline = false, ownClock = false, cameras = false }: Story = {}): Promise<Faces> {
+export async function openFaces({
+  age = 'today',
+  offline = false,
+  ownClock = false,
+  cameras = false,
+  dutyDue = false,
+}: Story = {}): Promise<Faces> {
   const admin = inject('adminUrl')
   const { template, keyFile, dist } = inject('demo')
   const name = `faces_${randomBytes(6).toString('hex')}`
   await onServer(admin, `create database ${name} template ${template} ${asFiles}`)
+  if (dutyDue) await onServer(databaseUrl(admin, name), remindEarly)
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-faces-'))
   const witness = await openWitness({ folder: join(dataDir, 'witness'), host: '127.0.0.1', port: 0 })
   const house = await openYigongli(
@@ -67,6 +84,7 @@ export async function openFaces({ age = 'today', offline = false, ownClock = fal
     databaseUrl(admin, name),
     () => witness,
   )
+  if (dutyDue) await doWhole(house, 'duties.turnTheDay')
   await serveFaces(house.app, dist)
   await house.startWorker(!ownClock)
   const url = await house.app.listen({ port: 0, host: '127.0.0.1' })

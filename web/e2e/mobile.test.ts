@@ -14,7 +14,7 @@ const member = '盘文亮'
 
 let faces: Faces
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  faces = await openFaces({ offline: true, dutyDue: true })
 })
 afterAll(() => faces.close())
 

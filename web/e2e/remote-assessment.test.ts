@@ -67,6 +67,8 @@ test('the highway bureau assesses its 16 prefectures in one working day', { time
   const stage = await openStage({ cameras: true })
   onTestFinished(() => stage.close())
   const year = Number(stage.today().slice(0, 4))
+  // Before its first quarter has ended a year has nothing to be assessed by.
+  if (stage.today() < `${year}-04-20`) await stage.passTo(`${year}-04-20`)
   const signedIn = () => stage.named('赵建军', 'COMMITTEE_ADMIN')
   const secretaryOf = (unitId: string) => holderOf(stage, 'BRANCH_SECRETARY', unitId)
   const params = await makeScheme(stage, { office: await signedIn(), secretaryOf }, organisationId)

@@ -21,7 +21,7 @@ const branch = '隔界村党支部'
 
 let faces: Faces
 beforeAll(async () => {
-  faces = await openFaces()
+  faces = await openFaces({ dutyDue: true })
 })
 afterAll(() => faces.close())
 

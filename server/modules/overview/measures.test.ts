@@ -90,7 +90,8 @@ beforeAll(async () => {
     await registerMembers(secretary, branch, 6, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
     await registerMembers(secretary, branch, 1, { stage: 'PROBATIONARY', fullMemberOn: null })
     await registerMembers(secretary, branch, 2, { stage: 'APPLICANT', membership: 'NONE', joinedOn: null, fullMemberOn: null })
-    await holdThemeDay(recorder, secretary, branch, 1)
+    // One still owes this month's: nothing else ends in every month.
+    if (name !== '丙村党支部') await holdThemeDay(recorder, secretary, branch, 1)
     if (name !== '乙村党支部') await holdThemeDay(recorder, secretary, branch, 1, earlierToday(daysSince(`${past}-15`)))
     // Nobody came: on record, and valid as nothing.
     await holdThemeDay(recorder, secretary, branch, 12)

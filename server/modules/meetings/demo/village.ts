@@ -73,7 +73,9 @@ function tell(branch: DemoBranch, kinds: readonly Kind[], told: Told, start: str
   const roll = expected.map((one, n): Answer => {
     const reason = told.away.find(([name]) => name === one.name)?.[1]
     if (way === 'ahead') return { person: one, state: 'EXPECTED', reason: null }
-    if (way === 'few' && n >= Math.floor((expected.length - 1) / 2)) return { person: one, state: 'LEAVE', reason: 'WORK_DUTY' }
+    const leads = [branch.secretary.name, branch.recorder.name].includes(one.name)
+    if (way === 'few' && !leads && n >= Math.floor((expected.length - 1) / 2) - 2)
+      return { person: one, state: 'LEAVE', reason: 'WORK_DUTY' }
     if (reason !== undefined) return { person: one, state: 'LEAVE', reason }
     return { person: one, state: told.online.includes(one.name) ? 'PRESENT_ONLINE' : 'PRESENT_ONSITE', reason: null }
   })
