@@ -12,7 +12,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { launch } from './browser.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, tellTime } from './faces.ts'
 
 const recorder = '白云芬'
 const carrier = '盘文亮'
@@ -51,6 +51,7 @@ async function phone(name: string): Promise<Page> {
     reducedMotion: 'reduce',
     permissions: ['camera'],
   })
+  await tellTime(context)
   const page = await context.newPage()
   await page.goto(faces.url)
   await page.locator('.sign-in-demo button', { hasText: name }).first().click()
