@@ -236,3 +236,9 @@ async function callerOf(ctx: Context, { identity }: Services, { accountId, byNam
   const posts = await identity.posts(ctx, accountId)
   return inNameOf({ id: accountId, name: byName, provenAt: ctx.now.toISOString(), posts }, posts.find((post) => post.id === postId) ?? null)
 }
+
+/** The caller's wishes in this post that were agreed to and are still to be fetched. @param operation its id */
+export const listAgreed = (ctx: Context, operation: string) =>
+  ctx.query(sql<Pick<Agreement, 'id' | 'about'> & { askedSealed: Buffer }>`
+    select id, about, asked_sealed from platform.agreement where county = ${ctx.post.node.county} and account_id = ${ctx.account.id} and post_id = ${ctx.post.id}
+      and operation = ${operation} and state = 'AGREED' and good_until > ${ctx.now}`)

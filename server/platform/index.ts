@@ -1,5 +1,5 @@
 /** The platform's door. It knows people, posts, places in a hierarchy, events, jobs, files — and not one word of the field. */
-export { type Agreement, decide, listAgreements, mustAgree, withdraw } from './agreement.ts'
+export { type Agreement, decide, listAgreed, listAgreements, mustAgree, withdraw } from './agreement.ts'
 export { mustBeFresh } from './authorize.ts'
 export { type Hands, isOneOf } from './guards.ts'
 export { findHeader, readJson } from './body.ts'

@@ -4,7 +4,7 @@ import { importLrmx, openFromRoster } from '#contract/dossier'
 import { type FactKind, partOf } from '#contract/personnel'
 import { type WatchedWish, watchedWishes } from '#identity'
 import { findNode } from '#organisations'
-import { hashOf, idOf, type Sentence, sql, type TasksOf } from '#platform'
+import { hashOf, idOf, listAgreed, sql, type TasksOf } from '#platform'
 import { isNear } from './file.ts'
 import { look } from './look.ts'
 
@@ -41,9 +41,7 @@ export function watchWishes(): void {
 export const toImport: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null) return []
-  const agreed = await ctx.query(sql<{ id: string; about: Sentence }>`
-    select id, about from platform.agreement where county = ${post.node.county} and account_id = ${ctx.account.id} and post_id = ${post.id}
-      and operation = ${importLrmx.id} and state = 'AGREED' and good_until > ${ctx.now}`)
+  const agreed = await listAgreed(ctx, importLrmx.id)
   return agreed.map((wish) => ({
     key: `cadres.import ${wish.id}`,
     kind: 'cadres.import',

@@ -2,7 +2,7 @@
 import { namesAnybody, readAt } from '#cases'
 import { numberInParts } from '#contract/cases'
 import { unsealReporter } from '#contract/dispatch'
-import { cannot, type Context, mustAgree, type Node, sql, type TasksOf } from '#platform'
+import { cannot, type Context, listAgreed, mustAgree, type Node, sql, type TasksOf } from '#platform'
 import { dayOf } from '#rules'
 import { toldIn } from './story.ts'
 import { findSealed, type Keys, openReporter, type Reporter, seeing, type Token } from './tokens.ts'
@@ -56,9 +56,7 @@ export async function unseal(ctx: Context, keys: Keys, node: Node, caseId: strin
 export const toUnseal: TasksOf = async (ctx, { secrets }) => {
   const { post } = ctx.caller
   if (post?.node.kind !== 'DEPARTMENT') return []
-  const agreed = await ctx.query(sql<{ id: string; about: { zh: string; en: string }; askedSealed: Buffer }>`
-    select id, about, asked_sealed from platform.agreement where county = ${post.node.county} and account_id = ${ctx.account.id} and post_id = ${post.id}
-      and operation = ${unsealReporter.id} and state = 'AGREED' and good_until > ${ctx.now}`)
+  const agreed = await listAgreed(ctx, unsealReporter.id)
   return agreed.map(({ id, about, askedSealed }) => {
     const { caseId } = (JSON.parse(secrets.open(askedSealed)) as { params: { caseId: string } }).params
     const title = { zh: '已同意查看反映人', en: 'You may see who reported it' }
