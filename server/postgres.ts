@@ -1,4 +1,4 @@
-/** PostgreSQL without installing it: the programs come with the packages, the files live under the data folder. */
+/** PostgreSQL without setting it up: the programs are the machine's or come with the packages, the files live under the data folder. */
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -10,7 +10,7 @@ import { text } from 'node:stream/consumers'
 import pg from 'pg'
 import { z } from 'zod'
 import { ownerOf, occupied, releaseOwnership, takeOwnership } from './postgres/owner.ts'
-import { databaseFolder, findPrograms, makeDatabaseFolder, unprivileged, type Account, type Programs } from './postgres/place.ts'
+import { databaseFolder, findPrograms, major, makeDatabaseFolder, unprivileged, type Account, type Programs } from './postgres/place.ts'
 import { bareEnvironment, onceFilesAreFree, startPostmaster, stopLeftover } from './postgres/postmaster.ts'
 
 const user = 'yigongli'
@@ -149,10 +149,10 @@ async function ensureCluster(on: {
 }): Promise<void> {
   const { folder, cluster, password, programs, account } = on
   if (existsSync(cluster)) {
-    const major = (await readFile(join(cluster, 'PG_VERSION'), 'utf8').catch(() => '')).trim()
-    if (major === programs.major) return
+    const found = (await readFile(join(cluster, 'PG_VERSION'), 'utf8').catch(() => '')).trim()
+    if (found === major) return
     throw new Error(
-      `${cluster} 是 PostgreSQL ${major || '?'} 的数据，本程序带的是 ${programs.major}，请先用旧版导出 / holds data of PostgreSQL ${major || '?'}, this program brings ${programs.major}; export with the old version first`,
+      `${cluster} 是 PostgreSQL ${found || '?'} 的数据，本程序带的是 ${major}，请先用旧版导出 / holds data of PostgreSQL ${found || '?'}, this program brings ${major}; export with the old version first`,
     )
   }
   const half = join(folder, 'cluster.half')
