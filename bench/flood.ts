@@ -1,22 +1,22 @@
 /** Strangers report 200 times a second, whatever they are answered, while members sign in to the platform and to their gatherings. */
 import { randomInt, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { request as send } from 'node:http'
-import { type AddressInfo, createServer } from 'node:net'
+import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { setPriority } from 'node:os'
-import { json } from 'node:stream/consumers'
 import { setTimeout as pause } from 'node:timers/promises'
 import sharp from 'sharp'
 import { addPeople, byPassword } from './burst.ts'
 import { signInTemplate } from './checkins.ts'
-import { Generator, type Measured, type Rows } from './load.ts'
+import { Generator, type Measured, request, type Rows } from './load.ts'
 import { median } from './pair.ts'
 import type { Place } from './place.ts'
 import { centre, community, type Samples } from './reported.ts'
 import type { Running } from './server.ts'
+import type { Settler } from './settle.ts'
+import { ask as send, open } from './socket.ts'
 import { milliseconds, number, table, times } from './table.ts'
 
-const [turns, seconds, reportsASecond] = [15, 4, 200]
+const [seconds, reportsASecond] = [4, 200]
 
 interface Answered {
   status: number
@@ -33,17 +33,25 @@ async function openSink(): Promise<Address> {
   return sink.address() as AddressInfo
 }
 
+/** Connections that are kept open, as a proxy in front keeps them; by port. */
+const idle = new Map<number, Socket[]>()
+
 /** A PUT, or without a body a GET. */
-function ask({ port }: Address, path: string, own: Record<string, string> = {}, body?: object): Promise<Answered> {
-  const isFile = Buffer.isBuffer(body)
-  const headers = { ...own, 'content-type': isFile ? 'image/jpeg' : 'application/json' }
-  return new Promise((resolve, reject) => {
-    send({ host: '127.0.0.1', port, path: `/api${path}`, method: body ? 'PUT' : 'GET', headers }, (answer) => {
-      json(answer).then((read) => resolve({ status: answer.statusCode ?? 0, body: read as Answered['body'] }), reject)
-    })
-      .on('error', reject)
-      .end(isFile ? body : JSON.stringify(body))
-  })
+async function ask({ port }: Address, path: string, own: Record<string, string> = {}, sent?: object): Promise<Answered> {
+  const free = idle.get(port) ?? []
+  idle.set(port, free)
+  let socket = free.pop()
+  while (socket?.destroyed === true) socket = free.pop()
+  socket ??= (await open(port)).on('error', () => {})
+  const bytes = Buffer.isBuffer(sent)
+    ? Buffer.concat([
+        Buffer.from(request('PUT', `/api${path}`, { ...own, 'content-type': 'image/jpeg', 'content-length': `${sent.length}` })),
+        sent,
+      ])
+    : request(sent ? 'PUT' : 'GET', `/api${path}`, own, sent)
+  const { status, body } = await send(socket.ref(), bytes)
+  free.push(socket.unref())
+  return { status: Number(status), body: status === '503' ? {} : (JSON.parse(body) as Answered['body']) }
 }
 
 const anyAddress = () => `10.${randomInt(100, 200)}.${randomInt(256)}.${randomInt(256)}`
@@ -61,13 +69,17 @@ async function report(server: Address, villages: string[], network = anyNetwork(
   return file.status === 200 ? put() : file
 }
 
+/** Moments of one turn, in ms. Nobody comes on a steady beat, which would leave gaps that one can count on. */
+const atRandom = (perSecond: number) =>
+  Array.from({ length: seconds * perSecond }, () => Math.random() * seconds * 1000).sort((a, b) => a - b)
+
 /** @returns the status of each, and how many a second were accepted while it lasted */
 async function flood(one: () => Promise<Answered>): Promise<{ statuses: number[]; rate: number }> {
   const [began, sent] = [performance.now(), [] as Promise<Answered>[]]
   let accepted = 0
   const count = (answer: Answered) => ((accepted += Number(answer.status === 200)), answer)
-  while (sent.length < seconds * reportsASecond) {
-    const early = began + (sent.length * 1000) / reportsASecond - performance.now()
+  for (const moment of atRandom(reportsASecond)) {
+    const early = began + moment - performance.now()
     if (early > 0) await pause(early)
     sent.push(one().then(count))
   }
@@ -75,88 +87,118 @@ async function flood(one: () => Promise<Answered>): Promise<{ statuses: number[]
   return { rate: accepted / seconds, statuses: (await Promise.all(sent)).map(({ status }) => status) }
 }
 
-/** Members at a steady rate, from a process of their own; each turn goes on where the last ended. */
+/** Members from a process of their own; each turn goes on where the last ended. @returns `draw` gives the next turns other moments */
 async function steady({ port }: Running, rows: Rows, template: string, perSecond: number, round: number) {
   const generator = new Generator()
   await generator.give(rows)
-  let from = 0
+  let [from, moments] = [0, atRandom(perSecond)]
   async function turn(): Promise<Measured> {
-    const measured = await generator.run({ port, template, connections: 16, seconds, from, round, perSecond })
+    const measured = await generator.run({ port, template, connections: 16, seconds, from, round, perSecond, moments })
     if (measured.strange.length > 0) throw new Error(`a member was refused: ${measured.strange.join('\n')}`)
     from = measured.next
     return measured
   }
-  return { generator, turn }
+  return { generator, turn, draw: () => void (moments = atRandom(perSecond)) }
 }
 
-/** Quiet, the burst sent past the server, and the burst, in turns; a ratio is the median of neighbouring turns. @returns Markdown */
+interface Turn {
+  members: Measured[]
+  statuses: number[]
+  rate: number
+  /** Seconds that the slowest projection was behind when it ended. */
+  behind: number
+}
+
+/** The median of these ratios, and between which the true one lies with 95 % certainty (by their ranks, whatever their distribution). */
+function within(ratios: number[]): string {
+  const sorted = ratios.toSorted((a, b) => a - b)
+  const outside = Math.max(0, Math.floor((sorted.length - 1 - 1.96 * Math.sqrt(sorted.length)) / 2))
+  return `${times(median(sorted))} (${[sorted[outside], sorted.at(-1 - outside)].map((ratio = 0) => ratio.toFixed(2)).join('–')})`
+}
+
+/** Rounds in which the same members come at the same moments: in quiet, beside the sender alone, and in each burst, in random order. @returns Markdown */
 export async function measureFlood(
   place: Place,
   server: Running,
   { villages }: Samples,
   callers: { rows: Rows; first: number },
-  settle: () => Promise<void>,
+  settler: Settler,
+  rounds: number,
 ): Promise<string> {
   const noise = { type: 'gaussian', mean: 128, sigma: 30 } as const
   const photo = await sharp({ create: { width: 1600, height: 1200, channels: 3, background: 'grey', noise } })
     .blur(1)
     .jpeg()
     .toBuffer()
-  const oneNetwork = anyNetwork()
-  const bursts = {
-    'from many networks': (to: Address) => report(to, villages),
-    'from one network': (to: Address) => report(to, villages, oneNetwork),
-    [`from many, with a photo of ${number(photo.length / 1024)} KB`]: (to: Address) => report(to, villages, anyNetwork(), photo),
-  }
-  const sink = await openSink()
+  const [oneNetwork, sink] = [anyNetwork(), await openSink()]
+  const kind = (name: string, one?: () => Promise<Answered>) => ({ name, one, turns: [] as Turn[] })
+  const [quiet, again, alone] = [kind('quiet'), kind('quiet again'), kind('the sender alone', () => report(sink, villages))]
+  const bursts = [
+    kind('from many networks', () => report(server, villages)),
+    kind('from one network', () => report(server, villages, oneNetwork)),
+    kind(`from many, with a photo of ${number(photo.length / 1024)} KB`, () => report(server, villages, anyNetwork(), photo)),
+  ]
   const people = (await addPeople(place)).map((phone) => [phone, randomUUID(), anyAddress()])
   const members = [
     await steady(server, people, byPassword.replace('\r\n', '\r\nx-forwarded-for: {2}\r\n'), 11, 0),
     await steady(server, callers.rows, signInTemplate, 100, callers.first),
   ]
-  // Strangers' phones take nothing of the server's two cores; this process, which plays them, takes only what is left.
+  // Strangers' phones take nothing of the server's two cores; this process, which plays them, takes as little as it can.
   setPriority(19)
-  const signIn = () => Promise.all(members.map(({ turn }) => turn()))
-  const rows = []
+  async function take({ one }: typeof quiet): Promise<Turn> {
+    const flooding = one === undefined ? { statuses: [], rate: 0 } : flood(one)
+    const measured = await Promise.all(members.map(({ turn }) => turn()))
+    const behind = await settler.lag()
+    const answers = await flooding
+    await settler.settle()
+    return { members: measured, behind, ...answers }
+  }
+  const all = [quiet, again, alone, ...bursts]
+  const unhindered: string[] = []
   try {
-    await Promise.all([signIn(), flood(() => report(server, villages))])
-    for (const [name, one] of Object.entries(bursts)) {
-      const pairs: { quiet: Measured[]; past: Measured[]; during: Measured[]; statuses: number[]; rate: number }[] = []
-      while (pairs.length < turns) {
-        await settle()
-        const quiet = await signIn()
-        const [past] = await Promise.all([signIn(), flood(() => one(sink))])
-        const [during, answers] = await Promise.all([signIn(), flood(() => one(server))])
-        pairs.push({ quiet, past, during, ...answers })
-      }
-      const compared = (before: 'quiet' | 'past', n: number, share: 'p50' | 'p95') => {
-        const both = pairs.map((pair) => ({ a: pair[before][n]?.[share] ?? 0, b: pair.during[n]?.[share] ?? 0 }))
-        const waits = (['a', 'b'] as const).map((side) => milliseconds(median(both.map((pair) => pair[side]))))
-        return `${times(median(both.map(({ a, b }) => b / a)))} (${waits.join(' → ')})`
-      }
-      const answers = Object.groupBy(
-        pairs.flatMap(({ statuses }) => statuses),
-        (status) => status,
-      )
-      const against = (before: 'quiet' | 'past') => members.flatMap((_, n) => [compared(before, n, 'p50'), compared(before, n, 'p95')])
-      rows.push([
-        `${name}, against quiet`,
-        ...against('quiet'),
-        Object.entries(answers)
-          .map(([status, all = []]) => `${status}: ${number(all.length)}`)
-          .join('; '),
-        median(pairs.map(({ rate }) => rate)).toFixed(1),
-        (await flood(() => one(server))).rate.toFixed(1),
-      ])
-      rows.push(['against the sender alone', ...against('past'), '', '', ''])
+    for (const each of bursts) await take(each)
+    for (let round = 0; round < rounds; round += 1) {
+      for (const { draw } of members) draw()
+      for (const left = [...all]; left.length > 0;)
+        for (const each of left.splice(randomInt(left.length), 1)) each.turns.push(await take(each))
     }
+    for (const { one } of bursts) if (one !== undefined) unhindered.push((await flood(one)).rate.toFixed(1))
   } finally {
     for (const { generator } of members) generator.stop()
   }
-  return table(
-    ['200 a second', 'sign-in by password, p50', 'p95', 'check-in, p50', 'p95', 'answers', 'accepted a second', 'with nobody signing in'],
-    rows,
-  )
+  const shares = members.flatMap((_, n) => (['p50', 'p95'] as const).map((share) => (turn?: Turn) => turn?.members[n]?.[share] ?? 0))
+  const against = (before: typeof quiet) => (each: typeof quiet) => [
+    `${each.name}, against ${before.name}`,
+    ...shares.map((of) => within(each.turns.map((turn, round) => of(turn) / of(before.turns[round])))),
+  ]
+  const waits = ['sign-in by password, p50', 'p95', 'check-in, p50', 'p95']
+  const answers = ({ turns }: typeof quiet) =>
+    Object.entries(
+      Object.groupBy(
+        turns.flatMap(({ statuses }) => statuses),
+        (status) => status,
+      ),
+    )
+      .map(([status, those = []]) => `${status}: ${number(those.length)}`)
+      .join('; ')
+  return [
+    table([`200 a second, ${rounds} rounds`, ...waits], [...bursts.map(against(alone)), ...all.slice(1).map(against(quiet))]),
+    table(
+      ['', ...waits, 'projections behind', 'answers', 'accepted a second', 'with nobody signing in'],
+      all.map((each) => [
+        each.name,
+        ...shares.map((of) => milliseconds(median(each.turns.map(of)))),
+        milliseconds(1000 * median(each.turns.map(({ behind }) => behind))),
+        ...(bursts.includes(each)
+          ? [
+              answers(each),
+              (each.turns.reduce((sum, { rate }) => sum + rate, 0) / rounds).toFixed(1),
+              unhindered[bursts.indexOf(each)] ?? '',
+            ]
+          : ['', '', '']),
+      ]),
+    ),
+  ].join('\n\n')
 }
 
 /** Others join one report, sixteen at a time and each with a telephone; then the centre assigns it. @returns Markdown */

@@ -1,8 +1,5 @@
-/**
- * The load, in a process of its own so that it never shares an event loop with what it measures. Each connection is a bare
- * socket with one request under way: on two cores a full HTTP client would cost as much as the server it asks.
- */
-import { connect, type Socket } from 'node:net'
+/** The load, in a process of its own so that it never shares an event loop with what it measures. */
+import { ask, open } from './socket.ts'
 import type { Load, Measured, Rows } from './load.ts'
 
 let rows: Rows = []
@@ -40,7 +37,11 @@ async function run(load: Load): Promise<Measured> {
   const end = counts.began + load.seconds * 1000
   let next = load.from
   /** When a steady rate is asked for, the n-th request may not start before its time. */
-  const due = () => (load.perSecond === undefined ? 0 : counts.began + ((next - load.from) * 1000) / load.perSecond)
+  const due = () => {
+    if (load.perSecond === undefined) return 0
+    const n = next - load.from
+    return counts.began + (load.moments === undefined ? (n * 1000) / load.perSecond : (load.moments[n] ?? Infinity))
+  }
   const fill = (position: number): string => {
     const row = rows[position % rows.length] ?? []
     const round = (load.round + Math.floor(position / rows.length)).toString(16).padStart(3, '0')
@@ -85,30 +86,4 @@ async function run(load: Load): Promise<Measured> {
     statuses: counts.statuses,
     strange: counts.strange,
   }
-}
-
-function open(port: number): Promise<Socket> {
-  return new Promise((resolve, reject) => {
-    const socket = connect(port, '127.0.0.1', () => resolve(socket.setNoDelay(true)))
-    socket.once('error', reject)
-  })
-}
-
-/** Sends one request and reads one answer, which must carry its length. */
-function ask(socket: Socket, text: string): Promise<{ status: string; body: string }> {
-  return new Promise((resolve, reject) => {
-    let got = ''
-    const read = (piece: Buffer) => {
-      got += piece.toString('latin1')
-      const head = got.indexOf('\r\n\r\n')
-      if (head < 0) return
-      const length = Number(/content-length: (\d+)/i.exec(got.slice(0, head))?.[1] ?? 0)
-      if (got.length < head + 4 + length) return
-      socket.off('data', read).off('error', reject).off('close', gone)
-      resolve({ status: got.slice(9, 12), body: got.slice(head + 4) })
-    }
-    const gone = () => reject(new Error('the connection was closed'))
-    socket.on('data', read).once('error', reject).once('close', gone)
-    socket.write(text)
-  })
 }

@@ -17,6 +17,8 @@ export interface Load {
   round: number
   /** A steady rate; absent: as fast as the answers come. */
   perSecond?: number
+  /** With `perSecond`: when each request is due, in ms from the beginning; absent: on a steady beat. */
+  moments?: number[]
 }
 
 export interface Measured {

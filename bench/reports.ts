@@ -2,6 +2,7 @@
  * `npm run bench:reports`: how often reports change hands, and what people wait for with five million of them on record. Prints Markdown.
  *   --data <folder>  keeps the reports there for the next run
  *   --only <parts>   of hand-overs,lists,burst,joining
+ *   --rounds <n>     of the burst, half a minute each
  */
 import { parseArgs } from 'node:util'
 import { countAsRead, openPool, sql, transact } from '#platform'
@@ -18,7 +19,11 @@ import { Settler } from './settle.ts'
 import { machine } from './table.ts'
 
 const { values: asked } = parseArgs({
-  options: { data: { type: 'string' }, only: { type: 'string', default: 'hand-overs,lists,burst,joining' } },
+  options: {
+    data: { type: 'string' },
+    rounds: { type: 'string', default: '25' },
+    only: { type: 'string', default: 'hand-overs,lists,burst,joining' },
+  },
 })
 const parts = new Set(asked.only.split(','))
 const projections = modules.flatMap((module) => module.projections ?? [])
@@ -32,7 +37,7 @@ if (parts.size > 0) {
 
 async function measure(place: Place): Promise<void> {
   await buildProvince(place.url, { branches: 15_000, members: 230_000, gatherings: 50_000 })
-  const callers = await addCallers(place, { members: 30_000, rounds: 2 })
+  const callers = await addCallers(place, { members: 30_000, rounds: Math.ceil(Number(asked.rounds) / 10) + 1 })
   const pool = openPool(place.url, 'owner', 1, 3_600_000)
   if (await transact(pool, (ctx) => buildReports(ctx, place.dataDir, 5_000_000))) await vacuum(place.url)
   const samples = await transact(pool, async (ctx) => {
@@ -51,7 +56,7 @@ async function measure(place: Place): Promise<void> {
   )
   try {
     if (parts.has('lists')) say(await measureReportLists(generator, server, samples))
-    if (parts.has('burst')) say(await measureFlood(place, server, samples, callers, () => settler.settle()))
+    if (parts.has('burst')) say(await measureFlood(place, server, samples, callers, settler, Number(asked.rounds)))
     if (parts.has('joining')) say(await measureJoining(server, samples))
   } finally {
     generator.stop()

@@ -13,10 +13,15 @@ export class Settler {
     this.#names = names
   }
 
+  /** Seconds that the slowest projection is behind. */
+  async lag(): Promise<number> {
+    return Math.max(0, ...(await Promise.all(this.#names.map((name) => lag(this.#pool, name)))))
+  }
+
   /** Returns when every projection has read what has happened. */
   async settle(): Promise<void> {
     for (let first = true; ; first = false) {
-      const worst = Math.max(0, ...(await Promise.all(this.#names.map((name) => lag(this.#pool, name)))))
+      const worst = await this.lag()
       if (first) this.behind.push(worst)
       if (worst === 0) return
       await pause(50)

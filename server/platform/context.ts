@@ -36,6 +36,15 @@ interface Happened {
   by?: Caller
 }
 
+/** Waited for after each statement, by work that gives way to others (rightOfWay.ts). */
+export type Pause = () => Promise<void> | undefined
+
+interface Manner {
+  isPart?: boolean
+  plansAnew?: boolean
+  pause?: Pause | undefined
+}
+
 export class Context {
   readonly caller: Caller
   readonly now: Date
@@ -45,17 +54,19 @@ export class Context {
   readonly #after: (() => void)[] = []
   readonly #lasting: Lasting[] = []
   readonly #isPart: boolean
+  readonly #pause: Pause | undefined
   /** Is every statement planned for its own values? */
   #plansAnew: boolean
   #ended = false
   #closing: Promise<void> | undefined
 
-  constructor(client: pg.ClientBase, caller: Caller, now: Date, { isPart = false, plansAnew = false } = {}) {
+  constructor(client: pg.ClientBase, caller: Caller, now: Date, { isPart = false, plansAnew = false, pause }: Manner = {}) {
     this.#client = client
     this.caller = caller
     this.now = now
     this.#isPart = isPart
     this.#plansAnew = plansAnew
+    this.#pause = pause
   }
 
   /**
@@ -74,7 +85,8 @@ export class Context {
   query<Row>(query: RawBuilder<Row>): Promise<Row[]> {
     // A forgotten `await` would otherwise run inside somebody else's transaction.
     if (this.#ended) return Promise.reject(new Error('the transaction of this context has ended'))
-    return run(this.#client, query)
+    const rows = run(this.#client, query)
+    return this.#pause === undefined ? rows : rows.finally(this.#pause)
   }
 
   /** The first row, or undefined. */
@@ -165,7 +177,7 @@ export class Context {
    * @throws whatever `work` throws; after anything but a DomainError the whole transaction is lost
    */
   async as<T>(caller: Caller, work: (part: Context) => Promise<T>, now = this.now): Promise<T> {
-    const part = new Context(this.#client, caller, now, { isPart: true })
+    const part = new Context(this.#client, caller, now, { isPart: true, pause: this.#pause })
     await this.#client.query(`savepoint part; ${walls(caller, ownRecord(caller))}`)
     try {
       const result = await work(part)

@@ -51,7 +51,7 @@ export interface Limit {
   atOnce: number
   mostWaiting: number
   /** For what a phone keeps and sends again: it gives way to everybody else (`RightOfWay`). */
-  givesWay?: true
+  givesWay?: { restPerWork: number }
 }
 
 /** The answer of an operation that has nothing to say, once the work is done. */

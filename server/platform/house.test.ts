@@ -10,6 +10,7 @@ import { buildHttp, type HttpParts } from './http.ts'
 import type { RememberedHierarchy } from './hierarchy.ts'
 import { openLog } from './log.ts'
 import { Metrics } from './metrics.ts'
+import { RightOfWay } from './rightOfWay.ts'
 import { Sessions } from './sessions.ts'
 
 let home: OpenTestHouse
@@ -31,6 +32,7 @@ function partsOf(more: Partial<HttpParts>): HttpParts {
     hierarchy: services.hierarchy as RememberedHierarchy,
     log: openLog('silent'),
     metrics: new Metrics(pool),
+    rightOfWay: new RightOfWay(),
     publicUrl: undefined,
     proxies: [],
     checkAnswers: false,

@@ -27,6 +27,7 @@ import { performer } from './perform.ts'
 import { lag, type Projection, runProjections } from './projections.ts'
 import { Proofs } from './proofs.ts'
 import { rekeying } from './rekey.ts'
+import { RightOfWay } from './rightOfWay.ts'
 import type { Secrets } from './secrets.ts'
 import { Sessions } from './sessions.ts'
 import { platformTables } from './tables.ts'
@@ -147,6 +148,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     },
   }
   const handled = modules.flatMap((m) => m.handlers?.(services) ?? [])
+  const rightOfWay = new RightOfWay()
   const app = buildHttp(
     {
       pool,
@@ -156,6 +158,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
       secrets: options.secrets,
       log,
       metrics,
+      rightOfWay,
       publicUrl: options.publicUrl,
       proxies: options.proxies ?? [],
       checkAnswers: options.checkAnswers ?? false,
@@ -180,7 +183,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     jobs,
     log,
     async startWorker(onTime = true) {
-      running.push(runProjections(jobsPool, projections, log, metrics))
+      running.push(runProjections(jobsPool, projections, log, metrics, rightOfWay))
       running.push(await runJobs(options.url, jobsPool, onTime ? jobs : jobs.map(({ cron: _cron, ...job }) => job), log))
       // Stopped last: it hands over what the others have still written.
       if (witness !== undefined) running.push(runWitnessing(jobsPool, witness, log, metrics))

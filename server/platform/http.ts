@@ -4,7 +4,7 @@
  * Who may not is told so before the body is judged: what an operation takes is nobody's business who may not call it.
  */
 import { Socket } from 'node:net'
-import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest, type onRequestHookHandler } from 'fastify'
 import type { Logger } from 'pino'
 import { z } from 'zod'
 import { type Operation, placeOf } from '#contract/operation'
@@ -15,7 +15,7 @@ import { JsonText } from './body.ts'
 import type { Caller } from './caller.ts'
 import { carrier } from './carry.ts'
 import { clockAhead } from './clock.ts'
-import type { Context } from './context.ts'
+import type { Context, Pause } from './context.ts'
 import { transact, transactAgain } from './transact.ts'
 import type { Pool } from './database.ts'
 import { DomainError } from './errors.ts'
@@ -23,13 +23,14 @@ import type { Call, Handled, Limit, Within } from './handle.ts'
 import type { RememberedHierarchy } from './hierarchy.ts'
 import type { Metrics } from './metrics.ts'
 import { Origin } from './origin.ts'
-import { languageOf, pathOf, present, presentToSocket, protectiveHeaders, translate } from './present.ts'
+import { languageOf, pathOf, present, presentOften, presentToSocket, protectiveHeaders, translate } from './present.ts'
+import type { RightOfWay } from './rightOfWay.ts'
 import { Room } from './room.ts'
 import type { Secrets } from './secrets.ts'
 import type { Sessions } from './sessions.ts'
 import { openStream } from './stream.ts'
 import { attempt, Budget } from './throttle.ts'
-import { RightOfWay, Turns } from './turns.ts'
+import { Turns } from './turns.ts'
 import { judgeAddress, judgeAnswer, judgeBody } from './validate.ts'
 
 /** Of one question that anybody may ask: fewer than strangers have connections, and each network in its turn. */
@@ -68,6 +69,7 @@ export interface HttpParts {
   hierarchy: RememberedHierarchy
   log: Logger
   metrics: Metrics
+  rightOfWay: RightOfWay
   /** Scheme and host people use; undefined: this machine only. */
   publicUrl: string | undefined
   /** Addresses of proxies in front: only they are believed when they say for whom they ask. */
@@ -99,7 +101,6 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
     ...parts,
     origin: new Origin(app, parts.publicUrl),
     budget: new Budget(),
-    rightOfWay: new RightOfWay(),
     inWork: { staff: new Room(...mostInWork.staff), known: new Room(...mostInWork.known), strangers: new Room(...mostInWork.strangers) },
     sent: { staff: new Room(...mostSent.staff), strangers: new Room(...mostSent.strangers) },
     turns: {
@@ -122,7 +123,6 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
 interface Door extends HttpParts {
   origin: Origin
   budget: Budget
-  rightOfWay: RightOfWay
   /** `known`: nobody has signed in yet, on a device where somebody has before. Strangers, however many come, leave them theirs. */
   inWork: Record<keyof typeof mostInWork, Room>
   sent: Record<Side, Room>
@@ -140,45 +140,49 @@ const whoOf = ({ caller, network, device }: Asker): string => caller.account?.id
 function route(app: FastifyInstance, parts: Door, handled: Handled): void {
   const { operation } = handled
   const side = sideOf(operation)
-  const run = runner(parts, handled)
+  const { run, flooded } = runner(parts, handled)
   const bodyLimit = operation.bodyLimit ?? (side === 'strangers' ? strangersBodyLimit : defaultBodyLimit)
   app.route({
     method: operation.method,
     url: placeOf(operation),
     bodyLimit,
-    onRequest: async (request: FastifyRequest, reply: FastifyReply) => {
-      const { 'content-length': length = 0, 'transfer-encoding': unmeasured } = request.headers
-      const bytes = Math.min(bodyLimit, unmeasured === undefined ? Number(length) : bodyLimit)
-      if (bytes <= strangersBodyLimit) return
-      // A large body is not even read from somebody who may not send it, nor from one who is still sending others.
-      const { account } = await identify(parts, operation, request, 'zh')
-      if (account === null && side === 'staff') throw new DomainError('NOT_SIGNED_IN')
-      // Sent behind another request on the same connection, which no browser does: its end would not be seen.
-      if (reply.raw.socket === null || reply.raw.destroyed) throw new DomainError('BAD_REQUEST')
-      reply.raw.once('close', parts.sent[side].take(account?.id ?? networkOf(request.ip), bytes))
-      const { socket } = request.raw
-      // A request that a test injects has none.
-      if (!(socket instanceof Socket)) return
-      const cutOff = () => socket.destroy()
-      socket.setTimeout(silentMilliseconds, cutOff)
-      request.raw.once('end', () => socket.setTimeout(0, cutOff))
-    },
+    onRequest: flooded === undefined ? makeRoom : [turnAway(parts, operation, flooded), makeRoom],
     // A question for the headers of a stream would never end.
     exposeHeadRoute: handled.kind !== 'stream',
     errorHandler: (error, request, reply) =>
       present(reply, translate(error), languageOf(request), parts.log, pathOf(request), handled.refusal),
     handler: async (request, reply) => {
       const started = process.hrtime.bigint()
+      const isDone = operation.nameless === true || handled.kind === 'stream' ? undefined : parts.rightOfWay.claim()
       try {
         await serve(request, reply)
       } catch (error) {
         present(reply, translate(error), languageOf(request), parts.log, operation.id, handled.refusal)
       } finally {
+        isDone?.()
         parts.metrics.request(operation.id, reply.statusCode, Number(process.hrtime.bigint() - started) / 1e9)
       }
       return reply
     },
   })
+
+  async function makeRoom(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    const { 'content-length': length = 0, 'transfer-encoding': unmeasured } = request.headers
+    const bytes = Math.min(bodyLimit, unmeasured === undefined ? Number(length) : bodyLimit)
+    if (bytes <= strangersBodyLimit) return
+    // A large body is not even read from somebody who may not send it, nor from one who is still sending others.
+    const { account } = await identify(parts, operation, request, 'zh')
+    if (account === null && side === 'staff') throw new DomainError('NOT_SIGNED_IN')
+    // Sent behind another request on the same connection, which no browser does: its end would not be seen.
+    if (reply.raw.socket === null || reply.raw.destroyed) throw new DomainError('BAD_REQUEST')
+    reply.raw.once('close', parts.sent[side].take(account?.id ?? networkOf(request.ip), bytes))
+    const { socket } = request.raw
+    // A request that a test injects has none.
+    if (!(socket instanceof Socket)) return
+    const cutOff = () => socket.destroy()
+    socket.setTimeout(silentMilliseconds, cutOff)
+    request.raw.once('end', () => socket.setTimeout(0, cutOff))
+  }
 
   async function serve(request: FastifyRequest, reply: FastifyReply): Promise<void> {
     const language = languageOf(request)
@@ -221,7 +225,6 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
         (channel) => handled.work(call, channel),
       )
     }
-    if (operation.nameless !== true) parts.rightOfWay.claim()
     const result = await run(call)
     reply.headers(protectiveHeaders)
     // Phones set their clocks by it, and Node would tell the real time.
@@ -233,37 +236,57 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
   }
 }
 
-function runner(parts: Door, handled: Handled): (call: Call<Operation>) => Promise<unknown> {
+/** Whoever finds the line full is refused before anything of theirs is read. */
+function turnAway({ secrets, metrics }: Door, { id }: Operation, line: Turns): onRequestHookHandler {
+  const refuse = presentOften(id)
+  return (request, reply, goOn) => {
+    const refusal = line.refusalOf(networkOf(request.ip))
+    if (refusal === undefined || deviceOf(secrets, request).isKnown) return goOn()
+    refuse(reply, refusal, languageOf(request))
+    metrics.request(id, refusal.status, 0)
+  }
+}
+
+interface Runner {
+  run: (call: Call<Operation>) => Promise<unknown>
+  /** Of work that gives way: the line of unknown devices, which a flood keeps full. */
+  flooded?: Turns
+}
+
+function runner(parts: Door, handled: Handled): Runner {
   const side = sideOf(handled.operation)
   const pool = side === 'strangers' ? parts.strangersPool : parts.pool
   if (handled.kind === 'batch') {
     const selfOf = (call: Call<Operation>) => call.caller.account?.subjectId ?? null
     const batch = new Batch<Call<Operation>, unknown>(pool, handled.most, handled.work, selfOf)
-    return (call) => batch.add(whoOf(call), call)
+    return { run: (call) => batch.add(whoOf(call), call) }
   }
-  if (handled.kind === 'stream') return () => Promise.resolve()
+  if (handled.kind === 'stream') return { run: () => Promise.resolve() }
   const options = {
     reads: handled.operation.method === 'GET',
     ...(isListInScope(handled.operation) ? { planned: 'each' as const } : {}),
   }
   const within =
-    (call: Call<Operation>): Within =>
+    (call: Call<Operation>, pause?: Pause): Within =>
     (work) => {
       const until = Date.now() + patienceMilliseconds
       return parts.turns[side].run(whoOf(call), async () => {
         if (Date.now() > until) throw new DomainError('BUSY', { retryAfter: 5 })
-        return transactAgain(pool, work, { caller: call.caller, ...options })
+        return transactAgain(pool, work, { caller: call.caller, pause, ...options })
       })
     }
   const run =
     handled.kind === 'steps'
-      ? (call: Call<Operation>) => handled.work(call, within(call))
-      : (call: Call<Operation>) => within(call)((ctx) => handled.work(ctx, call))
+      ? (call: Call<Operation>, pause?: Pause) => handled.work(call, within(call, pause))
+      : (call: Call<Operation>, pause?: Pause) => within(call, pause)((ctx) => handled.work(ctx, call))
   const limit = handled.limit ?? (side === 'strangers' ? strangersLimit : undefined)
-  if (limit === undefined) return run
-  const paced = limit.givesWay === true ? parts.rightOfWay.giveWay(run) : run
+  if (limit === undefined) return { run }
+  const paced = limit.givesWay === undefined ? run : parts.rightOfWay.giveWay(limit.givesWay.restPerWork, run)
   const [turns, ofKnown] = [new Turns(limit.atOnce, limit.mostWaiting), new Turns(limit.atOnce, limit.mostWaiting)]
-  return (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => paced(call))
+  return {
+    run: (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => paced(call)),
+    ...(limit.givesWay === undefined ? {} : { flooded: turns }),
+  }
 }
 
 /** Some of what lies inside a scope, which may be all there is or next to nothing. */

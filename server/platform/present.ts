@@ -1,5 +1,5 @@
 /** Errors as answers: every failure becomes a problem+json with a sentence a person can act on. */
-import type { ServerResponse } from 'node:http'
+import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Logger } from 'pino'
@@ -15,6 +15,8 @@ export const protectiveHeaders = {
   'referrer-policy': 'no-referrer',
   'cache-control': 'no-store',
 } as const
+
+const problemType = 'application/problem+json; charset=utf-8'
 
 export const languageOf = (request: FastifyRequest): 'zh' | 'en' => preferredLanguage(request.headers['accept-language'])
 
@@ -70,10 +72,30 @@ export function present(
   if (error.retryAfter !== undefined) reply.header('retry-after', String(error.retryAfter))
   const { status, mediaType, text } = refusal?.(error, language, pathOf(reply.request)) ?? {
     status: error.status,
-    mediaType: 'application/problem+json; charset=utf-8',
+    mediaType: problemType,
     text: JSON.stringify(problem(error, language, where)),
   }
   reply.status(status).headers(protectiveHeaders).type(mediaType).send(text)
+}
+
+/** `present` for the few refusals that a flood gets hundreds of times a second: each is written once, and sent past the framework. */
+export function presentOften(where: string): (reply: FastifyReply, error: DomainError, language: 'zh' | 'en') => void {
+  const written = { zh: new WeakMap<DomainError, Written>(), en: new WeakMap<DomainError, Written>() }
+  const write = (error: DomainError, language: 'zh' | 'en'): Written => {
+    const body = Buffer.from(JSON.stringify(problem(error, language, where)))
+    const own = { 'content-type': problemType, 'content-length': body.length, 'retry-after': String(error.retryAfter ?? 1) }
+    return { headers: { ...protectiveHeaders, ...own }, body }
+  }
+  return (reply, error, language) => {
+    const answer = written[language].get(error) ?? write(error, language)
+    written[language].set(error, answer)
+    reply.hijack().raw.writeHead(error.status, answer.headers).end(answer.body)
+  }
+}
+
+interface Written {
+  headers: OutgoingHttpHeaders
+  body: Buffer
 }
 
 /** Answers what is not even a request: too long headers, broken lines. Nothing else can be said on such a connection. */

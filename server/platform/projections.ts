@@ -12,14 +12,15 @@
  * Each step reads the cursor `for update`, applies the events and moves the cursor in one transaction: an event counts once,
  * whichever worker runs it and wherever the process is killed.
  */
-import { setTimeout as pause } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Logger } from 'pino'
 import { cut } from '#contract/characters'
-import { type Context, onCommit } from './context.ts'
+import { type Context, onCommit, type Pause } from './context.ts'
 import { transact } from './transact.ts'
 import { type Pool, type RawBuilder, sql } from './database.ts'
 import { summaryOf } from './log.ts'
 import type { Metrics } from './metrics.ts'
+import type { RightOfWay } from './rightOfWay.ts'
 
 export interface Event {
   county: string
@@ -120,8 +121,9 @@ interface Step {
 const nothing: Step = { seen: 0, wanted: 0, more: false }
 
 /** Applies one batch of events. */
-export async function step(pool: Pool, projection: Projection): Promise<Step> {
-  return transact(pool, async (ctx) => {
+export async function step(pool: Pool, projection: Projection, pause?: Pause): Promise<Step> {
+  await pause?.()
+  const work = async (ctx: Context) => {
     if ((await ctx.query(withNews([projection.name]))).length === 0) return nothing
     const [, cursor] = await Promise.all([
       ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`),
@@ -152,7 +154,8 @@ export async function step(pool: Pool, projection: Projection): Promise<Step> {
       where name = ${projection.name}`)
     if (wanted.length > 0) await projection.apply(ctx, wanted)
     return { seen: seen.count, wanted: wanted.length, more: wanted.length === most || seen.count === mostSeen }
-  })
+  }
+  return transact(pool, work, { pause })
 }
 
 /**
@@ -173,7 +176,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
     let moved = passed.length > 0
     for (const projection of held ? [] : behind) if (!passed.includes(projection) && (await step(pool, projection)).seen > 0) moved = true
     if (moved) until = Date.now() + 60_000
-    else await pause(10)
+    else await sleep(10)
     if (Date.now() > until) throw new Error('an open transaction holds the projections back')
   }
 }
@@ -246,8 +249,14 @@ export function unreadEvents(ctx: Context, name: string, limit: number): Promise
 }
 
 /** Keeps all projections moving until stopped: at once after a commit in this process, otherwise every 100 ms. */
-export function runProjections(pool: Pool, projections: readonly Projection[], log: Logger, metrics: Metrics): { stop(): Promise<void> } {
-  const keepers = projections.map((projection) => new Keeper(pool, projection, log))
+export function runProjections(
+  pool: Pool,
+  projections: readonly Projection[],
+  log: Logger,
+  metrics: Metrics,
+  way?: RightOfWay,
+): { stop(): Promise<void> } {
+  const keepers = projections.map((projection) => new Keeper(pool, projection, log, way))
   const rest = new Rest()
   const unsubscribe = onCommit(() => rest.end())
   const measure = async (name: string) => metrics.lag(name, await lag(pool, name))
@@ -270,7 +279,7 @@ export function runProjections(pool: Pool, projections: readonly Projection[], l
       const idle = keepers.filter((keeper) => keeper.idle)
       // When the database does not answer, each finds out for itself and says so.
       const hadNews = idle.length > 0 && (await wake(idle).catch(() => idle.forEach((keeper) => keeper.wake())))
-      if (hadNews === true) await pause(gatherMilliseconds)
+      if (hadNews === true) await sleep(gatherMilliseconds)
       await rested
     }
   }
@@ -309,14 +318,16 @@ class Keeper {
   readonly projection: Projection
   readonly #pool: Pool
   readonly #log: Logger
+  readonly #way: RightOfWay | undefined
   readonly #rest = new Rest()
   readonly #running: Promise<void>
   #stopped = false
 
-  constructor(pool: Pool, projection: Projection, log: Logger) {
+  constructor(pool: Pool, projection: Projection, log: Logger, way?: RightOfWay) {
     this.#pool = pool
     this.projection = projection
     this.#log = log
+    this.#way = way
     this.#running = this.#run()
   }
 
@@ -338,7 +349,7 @@ class Keeper {
     while (!this.#stopped) {
       try {
         const began = performance.now()
-        const { wanted, more } = await step(this.#pool, this.projection)
+        const { wanted, more } = await step(this.#pool, this.projection, this.#way?.following())
         if (more || this.#stopped) continue
         this.idle = wanted === 0
         const gather = Math.min(mostGatherMilliseconds, 4 * (performance.now() - began))

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import type pg from 'pg'
 import { type Caller, nobody, ownRecord, walls } from './caller.ts'
 import { clockAhead } from './clock.ts'
-import { Context, finish } from './context.ts'
+import { Context, finish, type Pause } from './context.ts'
 import { isCollision, type Pool, sendTogether } from './database.ts'
 import { DomainError } from './errors.ts'
 
@@ -34,6 +34,7 @@ interface TransactOptions {
   now?: Date
   /** Nobody else uses the database yet: slow work may be done inside (the demo is put). */
   alone?: boolean
+  pause?: Pause | undefined
 }
 
 /**
@@ -42,9 +43,9 @@ interface TransactOptions {
  * @throws whatever `work` throws, after a rollback
  */
 export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>, options: TransactOptions = {}): Promise<T> {
-  const { caller = nobody, selves = ownRecord(caller), reads = false, planned, now = new Date() } = options
+  const { caller = nobody, selves = ownRecord(caller), reads = false, planned, pause, now = new Date() } = options
   const client = await pool.connect()
-  const ctx = new Context(client, caller, now, { plansAnew: planned === 'each' })
+  const ctx = new Context(client, caller, now, { plansAnew: planned === 'each', pause })
   let result: T | undefined
   let refusal: DomainError | undefined
   try {

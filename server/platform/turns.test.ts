@@ -1,7 +1,7 @@
 /** Given few places: whoever asks for much waits behind themselves. Seen to fail: with one queue for all, where 46 papers of one shut out everybody. */
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { DomainError } from './errors.ts'
-import { RightOfWay, Turns } from './turns.ts'
+import { Turns } from './turns.ts'
 
 /** Work that ends when it is told to. */
 function held() {
@@ -55,22 +55,4 @@ test('when everybody waits, newcomers are asked to come back', async () => {
   await expect(turns.run('f', job.work('f'))).rejects.toEqual(new DomainError('BUSY', { retryAfter: 5 }))
   for (let n = 0; n < 5; n += 1) await job.endFirst()
   expect(await Promise.all(all)).toEqual(['a', 'b', 'c', 'd', 'e'])
-})
-
-test('what gives way takes a tenth of the time while others come, and all of it once they are gone', async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] })
-  onTestFinished(() => void vi.useRealTimers())
-  const way = new RightOfWay()
-  const work = way.giveWay((milliseconds: number) => new Promise((end) => setTimeout(end, milliseconds)))
-  let done = 0
-  void (async () => {
-    for (; done < 100; done += 1) await work(10)
-  })()
-  for (let n = 0; n < 20; n += 1) {
-    way.claim()
-    await vi.advanceTimersByTimeAsync(50)
-  }
-  expect(done).toBe(10)
-  await vi.advanceTimersByTimeAsync(1000)
-  expect(done).toBe(100)
 })

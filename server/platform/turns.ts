@@ -9,6 +9,10 @@ export const busyYourself = {
   en: 'What you asked for before is still being done; wait until it is finished.',
 }
 
+/** Made once: in a flood they are said hundreds of times a second. */
+const ownAreTaken = new DomainError('BUSY', { retryAfter: 5, sentence: busyYourself })
+const allAreTaken = new DomainError('BUSY', { retryAfter: 5 })
+
 /** What waits, by whose it is. A quarter of the places is one's own. */
 export class Line<T> {
   readonly #most: number
@@ -28,12 +32,17 @@ export class Line<T> {
     return this.#waiting.has(who)
   }
 
+  /** Why there is no place for this one; undefined when there is. */
+  refusalOf(who: string): DomainError | undefined {
+    if ((this.#waiting.get(who)?.length ?? 0) >= Math.ceil(this.#most / 4)) return ownAreTaken
+    return this.#length >= this.#most ? allAreTaken : undefined
+  }
+
   /** @throws DomainError BUSY when too many wait */
   add(who: string, what: T): void {
+    const refusal = this.refusalOf(who)
+    if (refusal !== undefined) throw refusal
     const own = this.#waiting.get(who)
-    if (own !== undefined && own.length >= Math.ceil(this.#most / 4))
-      throw new DomainError('BUSY', { retryAfter: 5, sentence: busyYourself })
-    if (this.#length >= this.#most) throw new DomainError('BUSY', { retryAfter: 5 })
     if (own === undefined) this.#waiting.set(who, [what])
     else own.push(what)
     this.#length += 1
@@ -88,6 +97,11 @@ export class Turns {
     }
   }
 
+  /** Why this one could not even wait now; undefined when they could. */
+  refusalOf(who: string): DomainError | undefined {
+    return this.#line.refusalOf(who)
+  }
+
   readonly #isReady = (who: string): boolean => (this.#working.get(who) ?? 0) < this.#mostOfOne
 
   #begin(who: string): void {
@@ -105,37 +119,6 @@ export class Turns {
       const [next] = this.#line.take(1, this.#isReady)
       if (next === undefined) return
       next()
-    }
-  }
-}
-
-/** Others count as gone when none has come for so long. */
-const quietMilliseconds = 100
-const restPerWork = 9
-const mostRestMilliseconds = 2000
-
-/** Turns share connections, not the processor. While others keep coming, work that gives way rests after each call and takes a tenth of the time. */
-export class RightOfWay {
-  #claimedUntil = 0
-
-  /** Somebody has come who goes first. */
-  claim(): void {
-    this.#claimedUntil = performance.now() + quietMilliseconds
-  }
-
-  /** @param work called one at a time */
-  giveWay<Asked, T>(work: (asked: Asked) => Promise<T>): (asked: Asked) => Promise<T> {
-    let restsUntil = 0
-    const rest = () => Math.min(restsUntil, this.#claimedUntil) - performance.now()
-    return async (asked) => {
-      for (let left = rest(); left > 0; left = rest()) await new Promise((resolve) => setTimeout(resolve, left))
-      const began = performance.now()
-      try {
-        return await work(asked)
-      } finally {
-        const ended = performance.now()
-        restsUntil = ended + Math.min(mostRestMilliseconds, (ended - began) * restPerWork)
-      }
     }
   }
 }

@@ -32,8 +32,9 @@ import { get, list, publish } from './work.ts'
 const mostOfNetwork = { report: 60, 'report file': 180 }
 /** Voice notes are kept as large as they come. */
 const mostADay = { files: 1500, voices: 100 }
-/** However many report, members sign in first (docs/benchmarks.md). */
-const behindOthers = { atOnce: 1, mostWaiting: 100, givesWay: true } as const
+/** However many report, members sign in first (ADR 0044). Each takes a tenth of the time: reports with what follows from them, and files. */
+const behindOthers = { atOnce: 1, mostWaiting: 100, givesWay: { restPerWork: 18 } }
+const filesBehindOthers = { atOnce: 1, mostWaiting: 20, givesWay: { restPerWork: 9 } }
 
 export function routes(services: Services): Handled[] {
   const { files, secrets } = services
@@ -93,7 +94,7 @@ export function routes(services: Services): Handled[] {
           return files.put(ctx, fileId, name, prepared, strangers)
         })
       },
-      { ...behindOthers, mostWaiting: 20 },
+      filesBehindOthers,
     ),
     handle(
       contract.putReport,
