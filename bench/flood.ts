@@ -2,9 +2,9 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
-import { setPriority } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
 import sharp from 'sharp'
+import { getSurroundings } from '#contract/reports'
 import { addPeople, byPassword } from './burst.ts'
 import { signInTemplate } from './checkins.ts'
 import { Generator, type Measured, request, type Rows } from './load.ts'
@@ -36,8 +36,8 @@ async function openSink(): Promise<Address> {
 /** Connections that are kept open, as a proxy in front keeps them; by port. */
 const idle = new Map<number, Socket[]>()
 
-/** A PUT, or without a body a GET. */
-async function ask({ port }: Address, path: string, own: Record<string, string> = {}, sent?: object): Promise<Answered> {
+/** A GET, or with a body a PUT unless told. */
+async function ask({ port }: Address, path: string, own: Record<string, string> = {}, sent?: object, method = 'PUT'): Promise<Answered> {
   const free = idle.get(port) ?? []
   idle.set(port, free)
   let socket = free.pop()
@@ -48,9 +48,10 @@ async function ask({ port }: Address, path: string, own: Record<string, string> 
         Buffer.from(request('PUT', `/api${path}`, { ...own, 'content-type': 'image/jpeg', 'content-length': `${sent.length}` })),
         sent,
       ])
-    : request(sent ? 'PUT' : 'GET', `/api${path}`, own, sent)
+    : request(sent ? method : 'GET', `/api${path}`, own, sent)
   const { status, body } = await send(socket.ref(), bytes)
   free.push(socket.unref())
+  if (status === '500') throw new Error(`${path}: ${body}`)
   return { status: Number(status), body: status === '503' ? {} : (JSON.parse(body) as Answered['body']) }
 }
 
@@ -131,11 +132,19 @@ export async function measureFlood(
     .jpeg()
     .toBuffer()
   const [oneNetwork, sink] = [anyNetwork(), await openSink()]
+  const secret = randomUUID()
+  await ask(server, `/report-tokens/${secret}`, anyNetwork(), { secret, what, areaCode: community })
+  const { body: joined } = await ask(server, `/report-tokens/${secret}`, { 'x-secret': secret })
   const kind = (name: string, one?: () => Promise<Answered>) => ({ name, one, turns: [] as Turn[] })
   const [quiet, again, alone] = [kind('quiet'), kind('quiet again'), kind('the sender alone', () => report(sink, villages))]
   const bursts = [
     kind('from many networks', () => report(server, villages)),
     kind('from one network', () => report(server, villages, oneNetwork)),
+    kind('from many, each asking first what is near', async () => {
+      await ask(server, getSurroundings.path, anyNetwork(), { areaCode: community }, 'POST')
+      return report(server, villages)
+    }),
+    kind('“me too” from many', () => ask(server, `/reports/${joined.id}/others/${randomUUID()}`, anyNetwork(), { secret: randomUUID() })),
     kind(`from many, with a photo of ${number(photo.length / 1024)} KB`, () => report(server, villages, anyNetwork(), photo)),
   ]
   const people = (await addPeople(place)).map((phone) => [phone, randomUUID(), anyAddress()])
@@ -143,8 +152,6 @@ export async function measureFlood(
     await steady(server, people, byPassword.replace('\r\n', '\r\nx-forwarded-for: {2}\r\n'), 11, 0),
     await steady(server, callers.rows, signInTemplate, 100, callers.first),
   ]
-  // Strangers' phones take nothing of the server's two cores; this process, which plays them, takes as little as it can.
-  setPriority(19)
   async function take({ one }: typeof quiet): Promise<Turn> {
     const flooding = one === undefined ? { statuses: [], rate: 0 } : flood(one)
     const measured = await Promise.all(members.map(({ turn }) => turn()))

@@ -1,13 +1,14 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { chmod, mkdir, mkdtemp, readFile, rename, rm, stat } from 'node:fs/promises'
+import { chmod, mkdir, mkdtemp, readFile, rename, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import pg from 'pg'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { removeDatabase, startPostgres } from './postgres.ts'
+import { findPrograms, unprivileged } from './postgres/place.ts'
 
 let outside: string
 let dataDir: string
@@ -114,6 +115,23 @@ test('files of another version are left alone, and the message names both and th
   await rm(join(dataDir, 'postgres', 'cluster', 'PG_VERSION'))
   await expect(start()).rejects.toThrow(/npm run reset[\s\S]*PostgreSQL \?[\s\S]*18/)
   await expect(readFile(join(dataDir, 'owner.json'))).rejects.toThrow('ENOENT')
+})
+
+test('programs that are installed go before those of the packages, unless they are of another version', async () => {
+  const real = await findPrograms(unprivileged())
+  const [older, same] = [join(outside, '15'), join(outside, '18')]
+  for (const folder of [older, same]) {
+    await mkdir(folder)
+    for (const program of Object.values(real)) await symlink(program, join(folder, basename(program)))
+  }
+  await rm(join(older, 'postgres'))
+  await writeFile(join(older, 'postgres'), '#!/bin/sh\necho "postgres (PostgreSQL) ${CHOSEN:-15}.4"', { mode: 0o755 })
+  onTestFinished(() => void vi.unstubAllEnvs())
+  // PostgreSQL is started without our environment, so it is asked without it.
+  vi.stubEnv('CHOSEN', '18')
+  vi.stubEnv('PATH', [older, same, process.env['PATH']].join(delimiter))
+  expect((await findPrograms(unprivileged())).postgres).toBe(join(same, 'postgres'))
+  await (await start()).stop()
 })
 
 test('reset removes a data folder and nothing else', async () => {

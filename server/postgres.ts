@@ -77,7 +77,7 @@ export async function startPostgres(options: PostgresOptions): Promise<RunningPo
     await releaseOwnership(dataDir)
     throw new Error(
       `数据库无法从 ${dataDir} 启动。若只是演示数据，可运行 npm run reset 后重来；否则请查看日志。\n` +
-        `The database cannot start from that folder. If it holds only the demo, run npm run reset and start again.\n${(error as Error).message}`,
+        `The database cannot start from that folder. If it holds only the demo, run npm run reset and start again.\n${programs.postgres}: ${(error as Error).message}`,
       { cause: error },
     )
   }

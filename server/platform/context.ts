@@ -54,7 +54,7 @@ export class Context {
   readonly #after: (() => void)[] = []
   readonly #lasting: Lasting[] = []
   readonly #isPart: boolean
-  readonly #pause: Pause | undefined
+  #pause: Pause | undefined
   /** Is every statement planned for its own values? */
   #plansAnew: boolean
   #ended = false
@@ -79,6 +79,11 @@ export class Context {
     sendTogether(this.#client)
     // If it fails, so does everything after it.
     this.#client.query('set local plan_cache_mode = auto').catch(() => {})
+  }
+
+  /** From here on it does not pause. Said before locking what others need: it would wait for them, and they for it. */
+  hurry(): void {
+    this.#pause = undefined
   }
 
   /** Rows of a query. */

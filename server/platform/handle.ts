@@ -50,7 +50,7 @@ export interface Channel {
 export interface Limit {
   atOnce: number
   mostWaiting: number
-  /** For what a phone keeps and sends again: it gives way to everybody else (`RightOfWay`). */
+  /** For what a phone sends again or can do without: it gives way to everybody else (`RightOfWay`). */
   givesWay?: { restPerWork: number }
 }
 

@@ -153,13 +153,11 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
       present(reply, translate(error), languageOf(request), parts.log, pathOf(request), handled.refusal),
     handler: async (request, reply) => {
       const started = process.hrtime.bigint()
-      const isDone = operation.nameless === true || handled.kind === 'stream' ? undefined : parts.rightOfWay.claim()
       try {
         await serve(request, reply)
       } catch (error) {
         present(reply, translate(error), languageOf(request), parts.log, operation.id, handled.refusal)
       } finally {
-        isDone?.()
         parts.metrics.request(operation.id, reply.statusCode, Number(process.hrtime.bigint() - started) / 1e9)
       }
       return reply
@@ -167,8 +165,7 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
   })
 
   async function makeRoom(request: FastifyRequest, reply: FastifyReply): Promise<void> {
-    const { 'content-length': length = 0, 'transfer-encoding': unmeasured } = request.headers
-    const bytes = Math.min(bodyLimit, unmeasured === undefined ? Number(length) : bodyLimit)
+    const bytes = Math.min(bodyLimit, announced(request))
     if (bytes <= strangersBodyLimit) return
     // A large body is not even read from somebody who may not send it, nor from one who is still sending others.
     const { account } = await identify(parts, operation, request, 'zh')
@@ -225,7 +222,8 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
         (channel) => handled.work(call, channel),
       )
     }
-    const result = await run(call)
+    const isDone = operation.nameless === true ? undefined : parts.rightOfWay.claim()
+    const result = await run(call).finally(isDone)
     reply.headers(protectiveHeaders)
     // Phones set their clocks by it, and Node would tell the real time.
     if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
@@ -236,12 +234,18 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
   }
 }
 
+/** Bytes of the body, as far as the headers tell. */
+const announced = ({ headers }: FastifyRequest): number =>
+  headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : Infinity
+
 /** Whoever finds the line full is refused before anything of theirs is read. */
-function turnAway({ secrets, metrics }: Door, { id }: Operation, line: Turns): onRequestHookHandler {
+function turnAway({ metrics }: Door, { id }: Operation, line: Turns): onRequestHookHandler {
   const refuse = presentOften(id)
   return (request, reply, goOn) => {
     const refusal = line.refusalOf(networkOf(request.ip))
-    if (refusal === undefined || deviceOf(secrets, request).isKnown) return goOn()
+    if (refusal === undefined) return goOn()
+    // To keep the connection, all of the body would have to be taken in, however long it is.
+    if (announced(request) > strangersBodyLimit) reply.raw.setHeader('connection', 'close')
     refuse(reply, refusal, languageOf(request))
     metrics.request(id, refusal.status, 0)
   }
@@ -249,7 +253,7 @@ function turnAway({ secrets, metrics }: Door, { id }: Operation, line: Turns): o
 
 interface Runner {
   run: (call: Call<Operation>) => Promise<unknown>
-  /** Of work that gives way: the line of unknown devices, which a flood keeps full. */
+  /** Of work that gives way: its line, which a flood keeps full. */
   flooded?: Turns
 }
 
@@ -281,12 +285,13 @@ function runner(parts: Door, handled: Handled): Runner {
       : (call: Call<Operation>, pause?: Pause) => within(call, pause)((ctx) => handled.work(ctx, call))
   const limit = handled.limit ?? (side === 'strangers' ? strangersLimit : undefined)
   if (limit === undefined) return { run }
-  const paced = limit.givesWay === undefined ? run : parts.rightOfWay.giveWay(limit.givesWay.restPerWork, run)
-  const [turns, ofKnown] = [new Turns(limit.atOnce, limit.mostWaiting), new Turns(limit.atOnce, limit.mostWaiting)]
-  return {
-    run: (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => paced(call)),
-    ...(limit.givesWay === undefined ? {} : { flooded: turns }),
+  const turns = new Turns(limit.atOnce, limit.mostWaiting)
+  if (limit.givesWay !== undefined) {
+    const paced = parts.rightOfWay.giveWay(limit.givesWay.restPerWork, run)
+    return { run: (call) => turns.run(call.network, () => paced(call)), flooded: turns }
   }
+  const ofKnown = new Turns(limit.atOnce, limit.mostWaiting)
+  return { run: (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => run(call)) }
 }
 
 /** Some of what lies inside a scope, which may be all there is or next to nothing. */

@@ -122,7 +122,6 @@ const nothing: Step = { seen: 0, wanted: 0, more: false }
 
 /** Applies one batch of events. */
 export async function step(pool: Pool, projection: Projection, pause?: Pause): Promise<Step> {
-  await pause?.()
   const work = async (ctx: Context) => {
     if ((await ctx.query(withNews([projection.name]))).length === 0) return nothing
     const [, cursor] = await Promise.all([
@@ -147,6 +146,8 @@ export async function step(pool: Pool, projection: Projection, pause?: Pause): P
         and (e.transaction, e.position) <= (${seen.transaction}::xid8, ${seen.position}::bigint)
         and (type = any(${projection.listens}::text[]) or type like any(${prefixesOf(projection)}::text[]))
       order by e.transaction, e.position limit ${most}`)
+    // What follows from the act of somebody who has signed in gives way to nobody.
+    if (wanted.some(({ accountId }) => accountId !== null)) ctx.hurry()
     const last = wanted[most - 1] ?? seen
     // First the cursor, so that within `apply` unread is what comes after these events.
     await ctx.query(sql`

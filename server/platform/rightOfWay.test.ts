@@ -74,6 +74,29 @@ test('however short the gaps are, a transaction is not kept open by them', async
   expect(done).toBe(10)
 })
 
+test('one slow request does not end the pauses for others', async () => {
+  way.claim()
+  await pass(1000)
+  const leave = way.claim()
+  void way.giveWay(9, statements)(1)
+  await pass(100)
+  expect(done).toBe(0)
+  leave()
+  await pass(15)
+  expect(done).toBe(1)
+})
+
+test('what comes seldom never rests', async () => {
+  const work = way.giveWay(9, statements)
+  for (let n = 1; n <= 20; n += 1) {
+    way.claim()()
+    void work(1)
+    await pass(15)
+    expect(done).toBe(n)
+    await pass(90)
+  }
+})
+
 test('waiting is no work, and earns no rest', async () => {
   const work = way.giveWay(9, statements)
   const leave = way.claim()

@@ -9,51 +9,50 @@ const quietMilliseconds = 100
 /** Calls follow each other for so long before they rest, so that the projections follow them together. */
 const stretchMilliseconds = 100
 const mostRestMilliseconds = 2000
-/**
- * No pause lasts beyond this, counted from the beginning of the work or from the last gap, whichever was first: an open transaction holds back every
- * projection, and whoever is waited for may be waiting for its locks.
- */
+/** Work pauses only so long after it began, since an open transaction holds back every projection; and no request is waited for longer. */
 const patienceMilliseconds = 300
 /** Projections have read what happened by then. */
 const followedMilliseconds = 1500
 
 export class RightOfWay {
-  #inWork = 0
-  #busySince = 0
   #claimedUntil = 0
   #followedUntil = 0
+  readonly #inWork = new Set<() => void>()
   readonly #waiting = new Set<() => void>()
 
   /** Somebody has come who goes first. @returns says that they are done */
   claim(): () => void {
-    const now = performance.now()
-    if (this.#inWork === 0) this.#busySince = now
-    this.#inWork += 1
-    this.#claimedUntil = now + quietMilliseconds
-    return () => {
-      this.#inWork -= 1
+    this.#claimedUntil = performance.now() + quietMilliseconds
+    const leave = () => {
+      clearTimeout(timer)
+      this.#inWork.delete(leave)
       // Their answer leaves first, and what has come meanwhile is seen.
-      if (this.#inWork === 0 && this.#waiting.size > 0) setImmediate(this.#goOn)
+      if (this.#inWork.size === 0 && this.#waiting.size > 0) setImmediate(this.#goOn)
     }
+    const timer = setTimeout(leave, patienceMilliseconds)
+    this.#inWork.add(leave)
+    return leave
   }
 
   readonly #goOn = (): void => {
-    if (this.#inWork === 0) for (const go of this.#waiting) go()
+    if (this.#inWork.size === 0) for (const go of this.#waiting) go()
   }
 
   /** @param restPerWork it rests so many times as long as it has worked @param work called one at a time; it hands the pause to its transactions */
   giveWay<Asked, T>(restPerWork: number, work: (asked: Asked, pause: Pause) => Promise<T>): (asked: Asked) => Promise<T> {
-    let [restsUntil, worked] = [0, 0]
+    let [restsUntil, worked, ended] = [0, 0, 0]
     const rest = () => Math.min(restsUntil, this.#claimedUntil) - performance.now()
     return async (asked) => {
       for (let left = rest(); left > 0; left = rest()) await new Promise((resolve) => setTimeout(resolve, left))
       const began = performance.now()
+      // The time in which nobody asked was rest too.
+      worked = Math.max(0, worked - (began - ended) / restPerWork)
       const { pause, waited } = this.#pauses()
       try {
         await pause()
         return await work(asked, pause)
       } finally {
-        const ended = performance.now()
+        ended = performance.now()
         this.#followedUntil = ended + followedMilliseconds
         worked += ended - began - waited()
         if (worked >= stretchMilliseconds) [restsUntil, worked] = [ended + Math.min(mostRestMilliseconds, worked * restPerWork), 0]
@@ -74,8 +73,8 @@ export class RightOfWay {
     let pausing: Promise<void> | undefined
     const pause = () => {
       const now = performance.now()
-      const left = Math.min(began, this.#busySince) + patienceMilliseconds - now
-      if (this.#inWork === 0 || left <= 0) return undefined
+      const left = began + patienceMilliseconds - now
+      if (this.#inWork.size === 0 || left <= 0) return undefined
       return (pausing ??= new Promise((resolve) => {
         const go = () => {
           clearTimeout(timer)

@@ -9,6 +9,7 @@ import { chown, cp, mkdir, rename, rm } from 'node:fs/promises'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
+import { bareEnvironment } from './postmaster.ts'
 
 const shared = '/var/lib/yigongli'
 /** Of the files, as written to PG_VERSION: those of one major version are read by any build of it. */
@@ -80,7 +81,7 @@ function programsIn(folder: string): Programs {
 
 function areFit({ initdb, postgres, pgCtl }: Programs, account: Account | undefined): boolean {
   if (![initdb, postgres, pgCtl].every(existsSync)) return false
-  const { status, stdout } = spawnSync(postgres, ['--version'], { ...account, encoding: 'utf8' })
+  const { status, stdout } = spawnSync(postgres, ['--version'], { ...account, env: bareEnvironment(), encoding: 'utf8', timeout: 30_000 })
   return status === 0 && stdout.includes(`(PostgreSQL) ${major}.`)
 }
 

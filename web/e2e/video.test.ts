@@ -164,6 +164,9 @@ test('20 % loss in both directions keeps the sound', async () => {
 test('the recordings play, as long as they ran: the one that was cut off, and the one over the bad line', async () => {
   await bare.video.close(room)
   await expect.poll(() => Promise.all([a, b].map(stateOf))).toEqual(['ended', 'ended'])
+  const ofA = (type: string) => bare.events.filter((event) => event.type === type && 'person' in event && event.person === 'a').length
+  // The page may hear of the end before the platform does.
+  await expect.poll(() => ofA('joined') - ofA('left')).toBe(0)
   const stays = bare.events.flatMap((event) => (event.type === 'left' && event.person === 'a' ? event : []))
   const parts = () => bare.events.flatMap((event) => (event.type === 'recorded' ? event : []))
   await expect.poll(() => parts().some(({ startedAt }) => startedAt >= (stays.at(-1)?.joinedAt ?? Infinity))).toBe(true)

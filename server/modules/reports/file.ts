@@ -109,6 +109,7 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
 
 /** 我也遇到. However many join, it stays one report with the same time. @returns its number @throws DomainError WRONG_STATE */
 export async function join(ctx: Context, keys: Keys, token: NewToken, { county, id, number }: Stored): Promise<string> {
+  ctx.hurry()
   const joined = await ctx.find(sql`
     update reports.report set others = others + 1 where county = ${county} and id = ${id} and state = any(${unfixed}::text[]) returning id`)
   if (joined === undefined)

@@ -1,12 +1,13 @@
 /** Given more reports than the line holds, and members beside them. How long members wait is measured by `npm run bench:reports`. */
 import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { listNotifications } from '#contract/notifications'
-import { putReport } from '#contract/reports'
+import { getSurroundings, putReport } from '#contract/reports'
 import { type OpenTestHouse, openTestHouse } from '#house'
-import { KnownDevice, knownCookie, openPool, sql, transact } from '#platform'
+import { openPool, sql, transact } from '#platform'
 import { fillOffices } from '../../test/offices.ts'
-import { asReport } from '../../test/reporting.ts'
+import { asReport, community, meToo, report } from '../../test/reporting.ts'
 
 let place: OpenTestHouse
 
@@ -17,10 +18,10 @@ beforeAll(async () => {
 afterAll(() => place.close())
 
 /** Whoever needs this table stands still. @returns `waiting` counts them, `pausing` reports that stand still of their own will */
-async function lock(table: string) {
+async function lock(table: string, mode = 'access exclusive') {
   const pool = openPool(place.url, 'owner', 2)
   const held = await pool.connect()
-  await held.query(`begin; lock ${table}`)
+  await held.query(`begin; lock ${table} in ${mode} mode`)
   let opened: Promise<void> | undefined
   const open = () => (opened ??= held.query('rollback').then(() => (held.release(), pool.end())))
   onTestFinished(open)
@@ -42,7 +43,7 @@ const unreadable = (remoteAddress: string, headers: Record<string, string> = {})
     payload: '{',
   })
 
-test('who finds the line full is asked to come back unread; a known device has its own line, and all who waited are served', async () => {
+test('who finds the line full is asked to come back unread, and all who waited are served', async () => {
   const tokens = await lock('reports.token')
   const send = (count: number, more = {}) => Array.from({ length: count }, () => place.stranger.ask(putReport, { ...asReport(), ...more }))
   const statusOf = async (from: string, headers = {}) => (await unreadable(from, headers)).statusCode
@@ -63,10 +64,11 @@ test('who finds the line full is asked to come back unread; a known device has i
     'x-content-type-options': 'nosniff',
     'cache-control': 'no-store',
   })
-  const id = randomUUID()
-  const cookie = `${knownCookie}=${new KnownDevice(place.house.services.secrets, id, undefined).remember('19912345678')}`
-  expect(await statusOf(other, { cookie, 'x-device-id': id })).toBe(400)
-  expect(await statusOf(other, { cookie, 'x-device-id': randomUUID() }), 'the mark of another device').toBe(503)
+  const endless = await unreadable(other, { 'content-length': '9000000000' })
+  expect([en, endless].map(({ statusCode, headers }) => [statusCode, headers.connection])).toEqual([
+    [503, 'keep-alive'],
+    [503, 'close'],
+  ])
   const metrics = await place.house.app.inject({ url: '/metrics', headers: { authorization: 'Bearer the operator of this test' } })
   expect(metrics.body, 'the operator sees it').toContain(`operation="${putReport.id}",status="5xx"`)
 
@@ -74,18 +76,38 @@ test('who finds the line full is asked to come back unread; a known device has i
   expect(new Set((await Promise.all(sent)).map(({ status }) => status))).toEqual(new Set([200]))
 })
 
-test('a report that has begun pauses while a member is being answered, and goes on afterwards', async () => {
+/** Begins the stranger's request, and lets it go on once a member's has come and stands still. */
+async function besideMember<T>(ask: () => Promise<T>, mode?: string) {
   const member = await place.signIn('MEMBER', '甲村党支部')
-  const [tokens, notifications] = [await lock('reports.token'), await lock('platform.notification')]
-  // So that its patience does not end.
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now())
-  onTestFinished(() => clock.mockRestore())
-  const reported = place.stranger.ask(putReport, asReport())
-  await expect.poll(tokens.waiting).toBe(1)
+  const [reports, notifications] = [await lock('reports.report', mode), await lock('platform.notification')]
+  // So that nobody's patience ends.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const stranger = ask()
+  await until(reports.waiting)
   const read = member.ask(listNotifications)
-  await expect.poll(notifications.waiting).toBe(1)
-  await tokens.open()
-  await expect.poll(notifications.pausing, { timeout: 20_000 }).toBe(1)
-  await notifications.open()
-  expect([(await read).status, (await reported).status]).toEqual([200, 200])
+  await until(notifications.waiting)
+  await reports.open()
+  return { stranger, pausing: notifications.pausing, answerMember: () => notifications.open().then(() => read) }
+}
+
+async function until(count: () => Promise<number>): Promise<void> {
+  while ((await count()) === 0) await sleep(20)
+}
+
+test.each([
+  ['a report', () => place.stranger.ask(putReport, asReport())],
+  ['the question what is near', () => place.stranger.ask(getSurroundings, { body: { areaCode: community } })],
+])('%s pauses while a member is being answered, and goes on afterwards', async (_what, ask) => {
+  const { stranger, pausing, answerMember } = await besideMember(ask)
+  await until(pausing)
+  expect([(await answerMember()).status, (await stranger).status]).toEqual([200, 200])
+})
+
+// Was: it kept the report locked while it waited for the officer, who waited for the lock.
+test('“me too” does not pause once it holds the report', async () => {
+  const { id, number } = await report(place.stranger)
+  const { stranger, answerMember } = await besideMember(() => meToo(place.stranger, id), 'share')
+  expect((await stranger).number).toBe(number)
+  await answerMember()
 })

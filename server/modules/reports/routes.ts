@@ -32,9 +32,10 @@ import { get, list, publish } from './work.ts'
 const mostOfNetwork = { report: 60, 'report file': 180 }
 /** Voice notes are kept as large as they come. */
 const mostADay = { files: 1500, voices: 100 }
-/** However many report, members sign in first (ADR 0044). Each takes a tenth of the time: reports with what follows from them, and files. */
+/** However many report, members sign in first (ADR 0044). Each takes a tenth of the time: reports with what follows from them, files, what is near. */
 const behindOthers = { atOnce: 1, mostWaiting: 100, givesWay: { restPerWork: 18 } }
 const filesBehindOthers = { atOnce: 1, mostWaiting: 20, givesWay: { restPerWork: 9 } }
+const nearBehindOthers = { atOnce: 1, mostWaiting: 50, givesWay: { restPerWork: 9 } }
 
 export function routes(services: Services): Handled[] {
   const { files, secrets } = services
@@ -130,7 +131,7 @@ export function routes(services: Services): Handled[] {
       done(ctx.query(sql`update reports.token set secret_hash = ${keptOfSecret(body.secret)} where county = ${county} and id = ${id}`)),
     ),
     byToken(contract.withdrawReport, async (ctx, token) => ({ erased: await withdraw(ctx, services, token) })),
-    handle(contract.getSurroundings, (ctx, { body }) => surroundings(ctx, body)),
+    handle(contract.getSurroundings, (ctx, { body }) => surroundings(ctx, body), nearBehindOthers),
     handle(contract.listPublicReports, (ctx, { query }) => listPublic(ctx, query)),
     handle(contract.getPublicPhoto, async (ctx, call) => {
       const { caseId, fileId } = call.params
