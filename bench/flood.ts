@@ -49,7 +49,8 @@ async function ask({ port }: Address, path: string, own: Record<string, string> 
         sent,
       ])
     : request(sent ? method : 'GET', `/api${path}`, own, sent)
-  const { status, body } = await send(socket.ref(), bytes)
+  // Status 0: the connection was closed without an answer.
+  const { status, body } = await send(socket.ref(), bytes).catch(() => ({ status: '0', body: '{}' }))
   free.push(socket.unref())
   if (status === '500') throw new Error(`${path}: ${body}`)
   return { status: Number(status), body: status === '503' ? {} : (JSON.parse(body) as Answered['body']) }

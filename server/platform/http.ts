@@ -146,7 +146,7 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
     method: operation.method,
     url: placeOf(operation),
     bodyLimit,
-    onRequest: flooded === undefined ? makeRoom : [turnAway(parts, operation, flooded), makeRoom],
+    onRequest: flooded === undefined ? makeRoom : [turnAway(parts, operation, flooded, bodyLimit), makeRoom],
     // A question for the headers of a stream would never end.
     exposeHeadRoute: handled.kind !== 'stream',
     errorHandler: (error, request, reply) =>
@@ -239,13 +239,13 @@ const announced = ({ headers }: FastifyRequest): number =>
   headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : Infinity
 
 /** Whoever finds the line full is refused before anything of theirs is read. */
-function turnAway({ metrics }: Door, { id }: Operation, line: Turns): onRequestHookHandler {
+function turnAway({ metrics }: Door, { id }: Operation, line: Turns, bodyLimit: number): onRequestHookHandler {
   const refuse = presentOften(id)
   return (request, reply, goOn) => {
     const refusal = line.refusalOf(networkOf(request.ip))
     if (refusal === undefined) return goOn()
     // To keep the connection, all of the body would have to be taken in, however long it is.
-    if (announced(request) > strangersBodyLimit) reply.raw.setHeader('connection', 'close')
+    if (announced(request) > bodyLimit) reply.raw.setHeader('connection', 'close')
     refuse(reply, refusal, languageOf(request))
     metrics.request(id, refusal.status, 0)
   }
