@@ -2,7 +2,7 @@
  * `npm run bench:reports`: how often reports change hands, and what people wait for with five million of them on record. Prints Markdown.
  *   --data <folder>  keeps the reports there for the next run
  *   --only <parts>   of hand-overs,lists,burst,joining
- *   --rounds <n>     of the burst, half a minute each
+ *   --rounds <n>     of the burst, 50 seconds each
  */
 import { parseArgs } from 'node:util'
 import { countAsRead, openPool, sql, transact } from '#platform'
