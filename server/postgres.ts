@@ -10,8 +10,17 @@ import { text } from 'node:stream/consumers'
 import pg from 'pg'
 import { z } from 'zod'
 import { ownerOf, occupied, releaseOwnership, takeOwnership } from './postgres/owner.ts'
-import { databaseFolder, findPrograms, major, makeDatabaseFolder, unprivileged, type Account, type Programs } from './postgres/place.ts'
-import { bareEnvironment, onceFilesAreFree, startPostmaster, stopLeftover } from './postgres/postmaster.ts'
+import {
+  bareEnvironment,
+  databaseFolder,
+  findPrograms,
+  major,
+  makeDatabaseFolder,
+  unprivileged,
+  type Account,
+  type Programs,
+} from './postgres/place.ts'
+import { onceFilesAreFree, startPostmaster, stopLeftover } from './postgres/postmaster.ts'
 
 const user = 'yigongli'
 const database = 'yigongli'

@@ -9,7 +9,6 @@ import { chown, cp, mkdir, rename, rm } from 'node:fs/promises'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
-import { bareEnvironment } from './postmaster.ts'
 
 const shared = '/var/lib/yigongli'
 /** Of the files, as written to PG_VERSION: those of one major version are read by any build of it. */
@@ -26,6 +25,12 @@ export interface Programs {
   initdb: string
   postgres: string
   pgCtl: string
+}
+
+/** What PostgreSQL needs of the environment; PGDATA, PGPORT and the like must not reach it. */
+export function bareEnvironment(): NodeJS.ProcessEnv {
+  const kept = ['PATH', 'TMPDIR', 'TEMP', 'SystemRoot'].filter((name) => process.env[name] !== undefined)
+  return { ...Object.fromEntries(kept.map((name) => [name, process.env[name]])), LC_ALL: 'C' }
 }
 
 /** An existing account without rights when we are root, otherwise undefined. @throws Error when there is none */

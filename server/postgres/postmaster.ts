@@ -5,18 +5,12 @@ import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { isAlive } from './owner.ts'
-import type { Account, Programs } from './place.ts'
+import { type Account, bareEnvironment, type Programs } from './place.ts'
 
 const startMs = 120_000
 const fastStopMs = 30_000
 const orphansMs = 60_000
 const pollMs = 25
-
-/** What PostgreSQL needs of the environment; PGDATA, PGPORT and the like must not reach it. */
-export function bareEnvironment(): NodeJS.ProcessEnv {
-  const kept = ['PATH', 'TMPDIR', 'TEMP', 'SystemRoot'].filter((name) => process.env[name] !== undefined)
-  return { ...Object.fromEntries(kept.map((name) => [name, process.env[name]])), LC_ALL: 'C' }
-}
 
 /** Lines of `postmaster.pid`: process id, folder, start, port, socket folder, address, memory key, status. */
 async function pidLines(cluster: string): Promise<string[]> {
