@@ -132,6 +132,9 @@ test('programs that are installed go before those of the packages, unless they a
   vi.stubEnv('PATH', [older, same, process.env['PATH']].join(delimiter))
   expect((await findPrograms(unprivileged())).postgres).toBe(join(same, 'postgres'))
   await (await start()).stop()
+  // Most machines have none, and those of the packages read the same files.
+  vi.stubEnv('PATH', [older, '/usr/bin', '/bin'].join(delimiter))
+  await (await start()).stop()
 })
 
 test('reset removes a data folder and nothing else', async () => {

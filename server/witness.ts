@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import type { WitnessPlace } from '#platform'
-import { bareEnvironment } from './postgres/postmaster.ts'
+import { bareEnvironment } from './postgres/place.ts'
 
 const program = fileURLToPath(new URL('../witness/main.ts', import.meta.url))
 const stopMilliseconds = 5000
