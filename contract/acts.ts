@@ -1,8 +1,23 @@
+import * as activation from './activation.ts'
+import * as directory from './directory.ts'
+import * as holidays from './holidays.ts'
+import * as imports from './imports.ts'
+import * as postbatches from './postbatches.ts'
+import * as setup from './setup.ts'
+import * as sms from './sms.ts'
+
 /**
  * What people read in the audit, by the name under which an act stands there: what happened (`ctx.happened`), and readings, since the summary of an
  * operation that reads says what is read and not that somebody did. A test finds what has no words.
  */
 export const acts: Record<string, { zh: string; en: string }> = {
+  ...holidays.auditNames,
+  ...sms.auditNames,
+  ...activation.auditNames,
+  ...postbatches.auditNames,
+  ...directory.auditNames,
+  ...setup.auditNames,
+  ...imports.auditNames,
   'maps.base.loaded': { zh: '载入底图', en: 'Load a base map' },
   'maps.base.removed': { zh: '撤下底图', en: 'Remove a base map' },
   'partners.partner.saved': { zh: '登记或修改对接系统', en: 'Register or change a connected system' },

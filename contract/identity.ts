@@ -14,6 +14,8 @@ export const Post = z.object({
   organisationId: Id,
   organisationName: z.string(),
   organisationKind: z.string(),
+  /** Present for a post at the top organisation, whose administrators configure the installation. */
+  atTop: z.literal(true).optional(),
   /** Six-digit code of the county, prefecture or province it works in. */
   county: z.string(),
   from: Day,

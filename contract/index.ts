@@ -68,6 +68,13 @@ import * as talks from './talks.ts'
 import * as facts from './facts.ts'
 import * as schemes from './schemes.ts'
 import * as tasks from './tasks.ts'
+import * as holidays from './holidays.ts'
+import * as sms from './sms.ts'
+import * as activation from './activation.ts'
+import * as postbatches from './postbatches.ts'
+import * as directory from './directory.ts'
+import * as setup from './setup.ts'
+import * as imports from './imports.ts'
 
 /** What each of them exports: operations, and the schemas that `openapi.json` names. */
 export const contracts: object[] = [
@@ -139,6 +146,13 @@ export const contracts: object[] = [
   savings,
   talents,
   audit,
+  holidays,
+  sms,
+  activation,
+  postbatches,
+  directory,
+  setup,
+  imports,
 ]
 
 function isOperation(value: unknown): value is Operation {

@@ -12,7 +12,7 @@ export const innerContracts: object[] = [appointments, cadres, dossier, servants
 export const innerOperations: Operation[] = operationsOf(innerContracts)
 
 /** Each zone has its own people, audit and rules. */
-const whole = ['identity', 'audit', 'notifications', 'tasks', 'files', 'areas', 'provisions', 'exchange']
+const whole = ['identity', 'audit', 'notifications', 'tasks', 'files', 'areas', 'provisions', 'holidays', 'exchange']
 
 /** The extranet is their master: inside they are a copy, which is only read. */
 const copied = ['organisations', 'agencies', 'members']

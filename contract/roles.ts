@@ -34,6 +34,9 @@ export const roles = {
       'agree:post',
       'agree:change',
       'agree:export',
+      'import:records',
+      'import:member',
+      'propose:post',
     ],
   },
   /** 党委管理员: a grassroots or township committee's administrator. */
@@ -68,6 +71,9 @@ export const roles = {
       'issue:pass',
       'end:post',
       'agree:export',
+      'import:records',
+      'import:member',
+      'propose:post',
     ],
   },
   /** 支部书记. */
@@ -106,6 +112,8 @@ export const roles = {
       'read:floating',
       'write:floating',
       'end:post',
+      'import:records',
+      'import:member',
     ],
   },
   /** 组织委员 or whoever keeps the minutes: records, and confirms what others recorded. */
@@ -134,6 +142,7 @@ export const roles = {
       'read:duty',
       'read:overview',
       'read:governance',
+      'import:records',
     ],
   },
   /** 党小组长: calls and records the meetings of the own group, never confirms. */
@@ -161,10 +170,19 @@ export const roles = {
   AGENCY_HEAD: {
     zh: '办事机构负责人',
     en: 'Head of agency',
-    may: ['change:agency', 'agree:reporter', 'handle:case', 'read:case', 'read:governance', 'read:register', 'keep:register'],
+    may: [
+      'change:agency',
+      'agree:reporter',
+      'handle:case',
+      'read:case',
+      'read:governance',
+      'read:register',
+      'keep:register',
+      'import:records',
+    ],
   },
   /** 办事员: receives, judges and answers cases at a government office, a counter or a station. */
-  CASE_OFFICER: { zh: '办事员', en: 'Case officer', may: ['handle:case', 'read:case', 'read:register', 'keep:register'] },
+  CASE_OFFICER: { zh: '办事员', en: 'Case officer', may: ['handle:case', 'read:case', 'read:register', 'keep:register', 'import:records'] },
   /** 考核专家: reads and scores the sessions in which they have a seat, until the assessment is closed. */
   EXPERT: { zh: '考核专家', en: 'Assessing expert', may: [] },
   /** 人事干部, on the intranet only: keeps the files of those whom a committee manages. */
@@ -182,9 +200,13 @@ export const roles = {
   /** 交换员 at the highest committee, in either zone: one makes a package, another approves it. Reads nothing but its summary. */
   EXCHANGE_OFFICER: { zh: '交换员', en: 'Exchange officer', may: ['carry:package', 'approve:package'] },
   /** 系统管理员: runs the machine, reads no domain records. */
-  SYSTEM_ADMIN: { zh: '系统管理员', en: 'System administrator', may: ['run:system'] },
+  SYSTEM_ADMIN: { zh: '系统管理员', en: 'System administrator', may: ['run:system', 'import:records'] },
   /** 安全管理员: grants and ends posts, reads no domain records. */
-  SECURITY_ADMIN: { zh: '安全管理员', en: 'Security administrator', may: ['grant:post', 'end:post', 'agree:post'] },
+  SECURITY_ADMIN: {
+    zh: '安全管理员',
+    en: 'Security administrator',
+    may: ['grant:post', 'end:post', 'agree:post', 'propose:post', 'import:records'],
+  },
   /** 审计管理员: reads the audit, no domain records. */
   AUDITOR: { zh: '审计管理员', en: 'Auditor', may: ['read:audit'] },
 } as const satisfies Record<string, { zh: string; en: string; may: readonly string[] }>
@@ -226,6 +248,7 @@ export type Permission =
   | 'decide:case'
   | 'erase:case'
   | 'keep:dues'
+  | 'manage:installation'
   | `${'read' | 'keep' | 'decide'}:personnel`
   | `${'run' | 'score' | 'answer'}:assessment`
 
@@ -238,7 +261,9 @@ export const isCommittee = ({ kind }: { kind: string }): boolean => kind === 'GR
  * What a role may do at its own place, and not at those below: a committee keeps the records of its own meetings, and its branches theirs.
  */
 const atHome: Partial<Record<Role, readonly Permission[]>> = {
-  ORG_DEPARTMENT: ['decide:case', 'keep:dues', 'run:assessment', 'answer:assessment'],
+  ORG_DEPARTMENT: ['decide:case', 'keep:dues', 'run:assessment', 'answer:assessment', 'manage:installation'],
+  SECURITY_ADMIN: ['manage:installation'],
+  SYSTEM_ADMIN: ['manage:installation'],
   BRANCH_SECRETARY: ['decide:case', 'keep:dues', 'answer:assessment'],
   RECORDER: ['keep:dues', 'answer:assessment'],
   EXPERT: ['score:assessment'],

@@ -15,7 +15,7 @@ import { addActs } from './modules/identity/index.ts'
 export const innerModules: readonly Module[] = [cadres, appointments, servants, judging]
 
 /** Of the extranet's modules these work inside too. The others keep their tables, which stay empty, and do nothing. */
-const awake = ['areas', 'organisations', 'agencies', 'provisions', 'persons', 'members', 'cases', 'exchange', 'identity']
+const awake = ['areas', 'organisations', 'agencies', 'provisions', 'holidays', 'persons', 'members', 'cases', 'exchange', 'identity']
 
 /** Of the demo: what both zones must know before the first disc. */
 const seeded = ['areas', 'organisations', 'agencies']

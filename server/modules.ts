@@ -35,12 +35,18 @@ import { sync } from '#sync'
 import { talents } from '#talents'
 import { transfers } from './modules/transfers/index.ts'
 import type { Module } from '#platform'
+import { activation } from '#activation'
+import { holidays } from '#holidays'
+import { imports } from '#imports'
+import { setup } from '#setup'
+import { sms } from '#sms'
 
 export const modules: readonly Module[] = [
   areas,
   organisations,
   agencies,
   provisions,
+  holidays,
   persons,
   registers,
   maps,
@@ -72,6 +78,10 @@ export const modules: readonly Module[] = [
   overview,
   ratings,
   identity,
+  sms,
+  activation,
+  imports,
+  setup,
 ]
 
 countAll(modules)

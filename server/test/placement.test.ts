@@ -249,7 +249,17 @@ describe('personal data', () => {
     expect(await countAs('yigongli_app', rated, home.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
     // The walls of an assessment have three sides: the last test of assessments/sessions.test.ts. Those of a video room open to it alone: rooms.test.ts.
     // Nothing of the intranet can be written here: that its tables have a wall is asked above, who is let in by accessInside.test.ts.
-    const elsewhere = ['assessments', 'rooms', 'exchange', ...innerModules.map(({ name }) => name)]
+    // The remaining modules test their own policies.
+    const elsewhere = [
+      'assessments',
+      'rooms',
+      'exchange',
+      'identity',
+      'sms',
+      'activation',
+      'imports',
+      ...innerModules.map(({ name }) => name),
+    ]
     for (const table of walled.filter((each) => each !== sealed && each !== rated && !elsewhere.includes(each.split('.')[0] ?? ''))) {
       expect(await countAs('yigongli_jobs', table, undefined, undefined), table).toBe(2)
       for (const scope of [undefined, '']) expect(await countAs('yigongli_app', table, scope, undefined), `${table} ${scope}`).toBe(0)

@@ -22,6 +22,7 @@ export function presentPost(post: Post): z.output<typeof PostShape> {
     organisationId: post.node.id,
     organisationName: post.node.name,
     organisationKind: post.node.kind,
+    ...(post.node.parentId === null && !isAgency(post.node) ? { atTop: true } : {}),
     county: post.node.county,
     from: post.from,
     until: post.until,

@@ -8,6 +8,7 @@ import {
   IdcardOutlined,
   ReadOutlined,
   SafetyCertificateOutlined,
+  SettingOutlined,
   StarOutlined,
   BranchesOutlined,
   SolutionOutlined,
@@ -30,6 +31,7 @@ export const icons: Record<Exclude<Area, 'me'>, ComponentType> = {
   talent: StarOutlined,
   data: FundProjectionScreenOutlined,
   safety: SafetyCertificateOutlined,
+  settings: SettingOutlined,
 }
 
 /** @param scope id of the organisation one looks at: it stays when one goes to another area */

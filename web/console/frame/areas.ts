@@ -17,6 +17,7 @@ export const areas = [
   'talent',
   'data',
   'safety',
+  'settings',
   'me',
 ] as const
 export type Area = (typeof areas)[number]
@@ -88,6 +89,14 @@ export const places = {
   exchange: { area: 'safety', path: '/exchange', needs: ['carry:package'] },
   entries: { area: 'safety', path: '/audit', needs: ['read:audit'] },
   witness: { area: 'safety', path: '/audit/witness', needs: ['read:audit'] },
+  setup: { area: 'settings', path: '/setup', needs: ['manage:installation'] },
+  imports: { area: 'settings', path: '/imports', needs: ['import:records'] },
+  postBatches: { area: 'settings', path: '/post-batches', needs: ['propose:post'] },
+  directory: { area: 'settings', path: '/directory', needs: ['manage:installation'] },
+  items: { area: 'settings', path: '/items', needs: ['manage:installation'] },
+  sms: { area: 'settings', path: '/sms', needs: ['manage:installation'] },
+  activation: { area: 'settings', path: '/activation', needs: ['propose:post'] },
+  holidays: { area: 'settings', path: '/holidays', needs: ['manage:installation'] },
   inbox: { area: 'me', path: '/me/inbox' },
   agreements: { area: 'me', path: '/me/agreements' },
   assessing: { area: 'me', path: '/me/assessing' },

@@ -11,6 +11,7 @@ export function useMay(): (permission: Permission, organisationId?: string) => b
   return (permission, organisationId) =>
     post !== null &&
     holds(post.role, permission, organisationId === post.organisationId) &&
+    (permission !== 'manage:installation' || post.atTop === true) &&
     !(me.zone === 'intranet' && outsideOnly.includes(permission))
 }
 

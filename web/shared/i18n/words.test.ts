@@ -9,33 +9,7 @@ import { describe, expect, test } from 'vitest'
 
 const web = fileURLToPath(new URL('../..', import.meta.url))
 const ofIntranet = readdirSync(join(web, 'intranet/words/zh')).map((file) => file.replace('.json', ''))
-const files = [
-  ...ofIntranet,
-  'shared',
-  'appraisal',
-  'mobile',
-  'console',
-  'screen',
-  'verify',
-  'reports',
-  'rooms',
-  'stations',
-  'statistics',
-  'results',
-  'certificates',
-  'counter',
-  'ratings',
-  'admission',
-  'elections',
-  'transfers',
-  'items',
-  'catalogue',
-  'dues',
-  'sessions',
-  'panels',
-  'chosen',
-  'schemes',
-]
+const files = [...ofIntranet, ...readdirSync(join(web, 'shared/i18n/zh')).map((file) => file.replace('.json', ''))]
 
 /** Leaves of the words: key → text. Lists count as one leaf a place. */
 function leaves(value: unknown, prefix: string): [string, string][] {

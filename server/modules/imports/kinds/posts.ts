@@ -1,0 +1,3 @@
+import type { ImportDefinition } from '../definition.ts'
+
+export const postsImport = {} as ImportDefinition
