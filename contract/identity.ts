@@ -63,7 +63,7 @@ export const requestCode = operation({
   access: { public: true },
   body: z.strictObject({ phone: Phone }),
   returns: CodeSent,
-  fails: ['NOT_IN_THIS_ZONE', 'TOO_MANY_ATTEMPTS'],
+  fails: ['NOT_IN_THIS_ZONE', 'SMS_NOT_CONFIGURED', 'TOO_MANY_ATTEMPTS'],
 })
 
 export const signIn = operation({
@@ -145,7 +145,7 @@ export const requestProof = operation({
   summary: { zh: '向本人手机发验证码，再次确认身份', en: 'Send a code to my own number, to prove once more that it is me' },
   access: { self: true },
   returns: CodeSent,
-  fails: ['NOT_IN_THIS_ZONE', 'TOO_MANY_ATTEMPTS'],
+  fails: ['NOT_IN_THIS_ZONE', 'SMS_NOT_CONFIGURED', 'TOO_MANY_ATTEMPTS'],
 })
 
 export const prove = operation({
@@ -180,7 +180,7 @@ export const removePassword = operation({
   },
   access: { self: true, fresh: true },
   returns: Done,
-  fails: ['NOT_IN_THIS_ZONE', 'PROOF_NEEDED'],
+  fails: ['NOT_IN_THIS_ZONE', 'SMS_NOT_CONFIGURED', 'PROOF_NEEDED'],
 })
 
 export const requestNewPhone = operation({
@@ -191,7 +191,7 @@ export const requestNewPhone = operation({
   access: { self: true },
   body: z.strictObject({ phone: Phone }),
   returns: CodeSent,
-  fails: ['NOT_IN_THIS_ZONE', 'TOO_MANY_ATTEMPTS'],
+  fails: ['NOT_IN_THIS_ZONE', 'SMS_NOT_CONFIGURED', 'TOO_MANY_ATTEMPTS'],
 })
 
 /** Whoever has lost the number before has it changed by their branch (`members.putMember`), with the consent of the superior. */

@@ -37,6 +37,9 @@ const gatewayAt = (url: string): SmsGateway => ({
 /** The demo shows the code and the reminders on its pages instead; the intranet has passwords and an inbox. */
 const sendsNothing: SmsGateway = { send: () => Promise.resolve() }
 
+/** People sign in by password or activation code until a gateway is set. */
+const notConfigured: SmsGateway = { ...sendsNothing, isConfigured: () => Promise.resolve(false) }
+
 /** What a real platform cannot do without, whatever NODE_ENV says. @throws Error naming what is missing */
 function gatewayOf({ smsUrl, keyFile, zone }: Config, demo: boolean): SmsGateway {
   if (demo) return sendsNothing
@@ -46,10 +49,7 @@ function gatewayOf({ smsUrl, keyFile, zone }: Config, demo: boolean): SmsGateway
     )
   }
   if (zone === 'intranet') return sendsNothing
-  if (smsUrl !== undefined) return gatewayAt(smsUrl)
-  throw new Error(
-    '没有短信网关，无法登录：请用 SMS_URL 指明短信网关，或在空的数据库上用 DEMO=1 打开演示 / there is no SMS gateway: name it with SMS_URL, or open the demo with DEMO=1 on an empty database',
-  )
+  return smsUrl === undefined ? notConfigured : gatewayAt(smsUrl)
 }
 
 /** What push services are told to ask at while PUBLIC_URL is not set. */

@@ -14,6 +14,8 @@ import { Turns } from './turns.ts'
 export interface SmsGateway {
   /** Hands the message to the operator. @throws Error when it is not accepted */
   send(phone: string, text: string): Promise<void>
+  /** False while there is no provider to send through. Absent: there always is one. */
+  isConfigured?(ctx: Context): Promise<boolean>
 }
 
 interface Message {
@@ -40,6 +42,11 @@ export class Outgoing {
     this.#pool = pool
     this.#secrets = secrets
     this.#gateway = gateway
+  }
+
+  /** False while the installation has no SMS provider. */
+  async canSend(ctx: Context): Promise<boolean> {
+    return (await this.#gateway.isConfigured?.(ctx)) ?? true
   }
 
   /**

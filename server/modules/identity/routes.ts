@@ -83,13 +83,19 @@ async function changePassword(ctx: Context, { identity, forget }: Services, hash
 export function routes(services: Services): Handled[] {
   const { identity, proofs, outgoing, demo } = services
 
-  /** @throws DomainError NOT_IN_THIS_ZONE on a real intranet, where a password is the only way in */
-  function mustHaveCodes(): void {
+  /** @throws DomainError NOT_IN_THIS_ZONE on a real intranet, where a password is the only way in; SMS_NOT_CONFIGURED without a provider */
+  async function mustHaveCodes(ctx: Context): Promise<void> {
     if (services.zone === 'intranet' && !demo)
       throw cannot(
         'NOT_IN_THIS_ZONE',
         '内网不发短信，只用密码登录。还没有密码或忘了密码，请找运维人员领取。',
         'The intranet sends no text messages; people sign in by password. Whoever runs it hands you one.',
+      )
+    if (!(await outgoing.canSend(ctx)))
+      throw cannot(
+        'SMS_NOT_CONFIGURED',
+        '本平台尚未开通短信服务，请使用密码。首次登录或忘记密码，请向管理员领取激活码。',
+        'SMS is not set up yet. Use your password. For a first sign-in or a forgotten password, ask an administrator for an activation code.',
       )
   }
 
@@ -108,7 +114,7 @@ export function routes(services: Services): Handled[] {
    * wait in a line of their own, and no more than so many leave for one network: the answer is the same, and so is its time.
    */
   async function sendCode(ctx: Context, phone: string, from: From) {
-    mustHaveCodes()
+    await mustHaveCodes(ctx)
     const claimant = await claim(ctx, phone, from)
     const { code, validSeconds } = await proofs.makeCode(ctx, claimant)
     // Both are asked for whatever the first says.
@@ -231,8 +237,8 @@ export function routes(services: Services): Handled[] {
       const hashed = await hashPassword(caller.account?.id ?? '', body.password)
       return within((ctx) => changePassword(ctx, services, hashed))
     }),
-    handle(contract.removePassword, (ctx) => {
-      mustHaveCodes()
+    handle(contract.removePassword, async (ctx) => {
+      await mustHaveCodes(ctx)
       return changePassword(ctx, services, null)
     }),
     handle(contract.requestNewPhone, async (ctx, call) => {
