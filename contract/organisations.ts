@@ -1,8 +1,9 @@
 /** Party organisations: kinds, units, terms and seats, effective-dated parents, and changes made by documents (domain.md §1.1). */
 import { z } from 'zod'
+import { topAdministrators } from './installation.ts'
 import { operation } from './operation.ts'
 import { Particulars } from './particulars.ts'
-import { vocabulary } from './vocabulary.ts'
+import { vocabulary, type Words } from './vocabulary.ts'
 import { Day, Id, idParams, line, Moment, OfficePhone, page, PageQuery, Sentence, text, Version } from './words.ts'
 
 export const organisationKinds = vocabulary({
@@ -281,3 +282,32 @@ export const listChanges = operation({
   query: PageQuery,
   returns: page(ChangeRecord),
 })
+
+export const getGoLiveDay = operation({
+  id: 'organisations.getGoLiveDay',
+  method: 'GET',
+  path: '/organisations/:organisationId/go-live-day',
+  summary: { zh: '查看上线日期', en: 'Read the go-live day' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  /** Null when none has been set. */
+  returns: z.object({ day: Day.nullable() }),
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+export const putGoLiveDay = operation({
+  id: 'organisations.putGoLiveDay',
+  method: 'PUT',
+  path: '/organisations/:organisationId/go-live-day',
+  summary: { zh: '设置上线日期（应办事项自该日起计算）', en: 'Set the go-live day, from which duties apply' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  body: z.strictObject({ day: Day }),
+  returns: z.object({ day: Day }),
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+/** Names of events as the audit log shows them. */
+export const auditNames: Record<string, Words> = {
+  'organisations.goLiveDay.set': { zh: '设置上线日期', en: 'Set the go-live day' },
+}

@@ -2,10 +2,12 @@ import * as contract from '#contract/organisations'
 import { putParticulars } from '#contract/particulars'
 import { handle, type Handled, type Services } from '#platform'
 import * as change from './change.ts'
+import { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 import { correct } from './particulars.ts'
 import { get, listChildren } from './read.ts'
 import { search } from './search.ts'
 import { giveOffice, seatGuests } from './seated.ts'
+import { assertTopOrganisation } from './top.ts'
 
 export function routes(services: Services): Handled[] {
   return [
@@ -24,5 +26,13 @@ export function routes(services: Services): Handled[] {
       return record
     }),
     handle(contract.listChanges, (ctx, { node, query }) => change.list(ctx, node, query.cursor, query.limit)),
+    handle(contract.getGoLiveDay, async (ctx, { node }) => {
+      assertTopOrganisation(node)
+      return { day: await findGoLiveDay(ctx) }
+    }),
+    handle(contract.putGoLiveDay, async (ctx, { node, body }) => {
+      await setGoLiveDay(ctx, node, body.day)
+      return body
+    }),
   ]
 }

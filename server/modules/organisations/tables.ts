@@ -17,5 +17,6 @@ export const tables: Placement[] = [
     values: { kind: changeKinds },
     open: 'documents of decisions, scoped by organisation',
   },
+  { table: 'organisations.go_live', placement: 'reference', open: 'no persons' },
   { table: 'organisations.exception', master: 'extranet', placement: 'reference', open: 'decisions, scoped by organisation' },
 ]
