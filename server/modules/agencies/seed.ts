@@ -61,10 +61,10 @@ interface Area {
   above: string[]
 }
 
-function agenciesOf({ code, name, level, above }: Area, top: string): NewAgency[] {
+function agenciesOf({ code, name, level, above }: Area, top: { path: string; areaCode: string }): NewAgency[] {
   const [kind, called] = ownAgency[level]
-  const path = `${top}gov/${[...above, code].join('/')}/`
-  const parent = above.at(-1)
+  const path = `${top.path}gov/${[...above, code].join('/')}/`
+  const parent = code === top.areaCode ? undefined : above.at(-1)
   const own: NewAgency = {
     id: agencyId(code),
     name: `${name}${called}`,
@@ -95,14 +95,19 @@ export async function fillOnce(ctx: Context): Promise<void> {
 }
 
 /**
- * Below the organisation at the top, so that one security administrator looks after the posts of both trees: a government for the province, each prefecture and
- * county with its departments, a 便民服务中心 for each township, a 便民服务站 for each village. Running it again changes nothing.
+ * Creates the agencies of the served area, which is the top organisation's area and all below it: a government with its departments for each province,
+ * prefecture and county, a 便民服务中心 for each township, a 便民服务站 for each village. They stand below the top organisation, so that one security
+ * administrator grants the posts of both trees. Idempotent; agencies that exist are kept, also those outside the served area.
  */
 export async function seed(ctx: Context): Promise<void> {
-  const top = await ctx.find(sql<{ path: string }>`select path from organisations.organisation where parent_id is null`)
+  const top = await ctx.find(
+    sql<{ path: string; areaCode: string }>`select path, area_code from organisations.organisation where parent_id is null`,
+  )
   if (top === undefined) return
-  const areas = await ctx.query(sql<Area>`select code, short_name as name, level, above from areas.area order by code`)
-  const rows = areas.flatMap((area) => agenciesOf(area, top.path))
+  const areas = await ctx.query(sql<Area>`
+    select code, short_name as name, level, above from areas.area where ${top.areaCode} = any(above || code) order by code`)
+  if (areas.length === 0) return
+  const rows = areas.flatMap((area) => agenciesOf(area, top))
   const agencies = rows.map(({ matter: _matter, ...agency }) => ({ ...agency, county: agency.areaCode.slice(0, 6) }))
   await ctx.query(sql`${insert('agencies.agency', agencies)} on conflict do nothing`)
   const charges = rows.flatMap(({ areaCode, matter, id }) => (matter === null ? [] : { areaCode, matter, agencyId: id }))
