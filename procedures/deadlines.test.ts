@@ -107,6 +107,27 @@ describe('deadlines', () => {
     expect(found).toEqual(plain.map(([since, n, , day]) => ({ since, n, day, provisional: false })))
   })
 
+  // Counted from the notice's dates by a separate script that shares no code with the platform.
+  test.each([
+    ['2026-12-28', 5, '2027-01-05'],
+    ['2027-01-04', 20, '2027-01-31'],
+    ['2027-01-29', 1, '2027-01-31'],
+    ['2027-01-29', 20, '2027-03-04'],
+    ['2027-02-04', 1, '2027-02-14'],
+    ['2027-02-04', 5, '2027-02-18'],
+    ['2027-04-02', 1, '2027-04-06'],
+    ['2027-04-30', 3, '2027-05-08'],
+    ['2027-04-20', 20, '2027-05-20'],
+    ['2027-06-08', 1, '2027-06-10'],
+    ['2027-09-14', 1, '2027-09-16'],
+    ['2027-09-24', 1, '2027-09-26'],
+    ['2027-09-10', 20, '2027-10-14'],
+    ['2027-09-30', 2, '2027-10-09'],
+    ['2027-12-03', 20, '2027-12-31'],
+  ])('in 2027: %s plus %i working days is %s, and is final', (since, n, day) => {
+    expect(dueAfter(since, { n, unit: 'workingDays' }, [], at)).toEqual({ day, provisional: false })
+  })
+
   test('of a whole case, with silence, stops and extensions, are those of the table', () => {
     const subsidy = findProcedure('disability-subsidy')
     if (subsidy === undefined) throw new Error('the definition is gone')
@@ -128,7 +149,7 @@ describe('deadlines', () => {
   test('stand still while something is waited for, and are provisional where holidays are not published', () => {
     const days = (n: number) => ({ n, unit: 'workingDays' as const })
     expect(dueAfter('2026-03-02', days(5), [{ from: '2026-03-04', until: null }], at)).toBeNull()
-    expect(dueAfter('2026-12-28', days(5), [], at)).toMatchObject({ provisional: true })
+    expect(dueAfter('2034-12-28', days(5), [], at)).toMatchObject({ provisional: true })
     // 楚雄 rests on 15 and 16 April, which is announced each year anew.
     expect(dueAfter('2026-04-14', days(1), [], '532301')).toMatchObject({ day: '2026-04-17', provisional: true })
     expect(dueAfter('2026-01-31', { n: 1, unit: 'months' }, [], at)).toMatchObject({ day: '2026-02-28', provisional: false })

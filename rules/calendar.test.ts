@@ -27,6 +27,8 @@ describe('a published year', () => {
     { day: '2026-02-14', work: 'MAKE_UP', name: undefined },
     { day: '2026-10-01', work: 'HOLIDAY', name: '国庆节' },
     { day: '2026-10-10', work: 'MAKE_UP', name: undefined },
+    { day: '2027-02-13', work: 'HOLIDAY', name: '春节' },
+    { day: '2027-02-14', work: 'MAKE_UP', name: undefined },
     { day: '2026-11-25', work: 'WORKDAY', name: undefined },
     { day: '2026-11-28', work: 'WEEKEND', name: undefined },
   ])('$day is $work', ({ day, work, name }) => {
@@ -35,6 +37,12 @@ describe('a published year', () => {
     expect(holidays[0]?.name.zh).toBe(name)
     expect(provisional).toBe(false)
   })
+})
+
+test('the months of 2027 have the working days counted from its notice', () => {
+  const working = calendarOf('2027-01-01', '2027-12-31', nowhere).filter(({ work }) => work === 'WORKDAY' || work === 'MAKE_UP')
+  const months = Object.values(Object.groupBy(working, ({ day }) => day.slice(0, 7)))
+  expect(months.map((days) => days?.length)).toEqual([21, 15, 23, 21, 19, 21, 22, 22, 22, 17, 22, 23])
 })
 
 test('a year without a notice has the days of the law, and says that they are provisional', () => {

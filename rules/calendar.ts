@@ -7,7 +7,7 @@ import data from './calendarDays.json' with { type: 'json' }
 import { isMarketDay, type Market } from './calendarMarket.ts'
 import { addDays, daysFrom } from './dates.ts'
 import type { Sentence } from './rule.ts'
-import { calendarChanges, changeOn, isPublished, noonOf, noticeOn } from './workdays.ts'
+import { calendarChanges, changeOn, holidaySchedules, isPublished, noonOf, noticeOn } from './workdays.ts'
 
 export interface CalendarDay {
   day: string
@@ -102,7 +102,7 @@ export function calendarEdition(): unknown {
     for (let year = 2025; isKnown(String(year)); year += 1)
       notices.push(calendar.getHolidaysInRange(noonOf(`${year}-01-01`), noonOf(`${year}-12-31`), true))
   }
-  return [notices, data, calendarChanges]
+  return [notices, data, calendarChanges, holidaySchedules()]
 }
 
 function dayAt(day: string, local: readonly Holiday[], market: Market | null): CalendarDay {

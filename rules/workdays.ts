@@ -1,6 +1,22 @@
 /** The State Council's yearly notice, and days that were changed after it. Whoever counts working days asks calendar.ts, which knows other years too. */
 import calendar from 'chinese-days'
 import changes from './calendarChanges.json' with { type: 'json' }
+import data from './calendarDays.json' with { type: 'json' }
+import bundled from './calendarSchedules.json' with { type: 'json' }
+
+/** One year's days off and make-up working days, as the State Council's notice gives them. Ranges include both ends. */
+export interface HolidaySchedule {
+  year: number
+  /** The notice's title or document number. */
+  source: string
+  holidays: { name: string; from: string; until: string }[]
+  workdays: string[]
+}
+
+/** The schedules that take precedence over the `chinese-days` library, which ends with 2026. */
+export const holidaySchedules = (): readonly HolidaySchedule[] => bundled
+
+const scheduleOf = (day: string) => holidaySchedules().find(({ year }) => year === Number(day.slice(0, 4)))
 
 /** Days that were made days of rest, or of work, after their year was published. `area`: how the codes of its counties begin. */
 export const calendarChanges = changes
@@ -22,6 +38,13 @@ export const changesBetween = (since: string, until: string, county: string): (C
  * it shifts alike, and never about the day of the week.
  */
 export function noticeOn(day: string): { work: boolean; name: { zh: string; en: string } } | undefined {
+  const schedule = scheduleOf(day)
+  if (schedule !== undefined) {
+    if (schedule.workdays.includes(day)) return { work: true, name: { zh: '调休上班', en: 'Make-up working day' } }
+    const name = schedule.holidays.find(({ from, until }) => from <= day && day <= until)?.name
+    if (name === undefined) return undefined
+    return { work: false, name: { zh: name, en: data.national.days.find(({ zh }) => zh === name)?.en ?? name } }
+  }
   const { work, name } = calendar.getDayDetail(day)
   const [en = '', zh] = name.split(',')
   return zh === undefined ? undefined : { work, name: { zh, en } }
@@ -32,6 +55,7 @@ export const noonOf = (day: string) => new Date(`${day}T12:00:00`)
 
 /** Is the holiday notice of this day's year known? Without it a deadline is provisional and says so. */
 export function isPublished(day: string): boolean {
+  if (scheduleOf(day) !== undefined) return true
   const year = day.slice(0, 4)
   return calendar.getHolidaysInRange(noonOf(`${year}-01-01`), noonOf(`${year}-12-31`), false).length > 0
 }

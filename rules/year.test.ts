@@ -109,7 +109,12 @@ describe('the year 2027 of a branch with a fixed day', () => {
   })
 
   test('keeps the fixed day except where a holiday is in its way', () => {
-    expect(plan.gatherings.filter(({ day }) => !day.endsWith('-05')).map(({ day }) => day)).toEqual(['2027-02-04', '2027-04-04'])
+    expect(plan.gatherings.filter(({ day }) => !day.endsWith('-05')).map(({ day }) => day)).toEqual([
+      '2027-02-04',
+      '2027-04-06',
+      '2027-05-06',
+      '2027-10-08',
+    ])
   })
 
   test('holds the organisational-life meeting and the review together in the fourth quarter', () => {
