@@ -5,6 +5,7 @@ import { putAreas } from './seed.ts'
 import { tables } from './tables.ts'
 
 export { byName, shortName, spell, spellPerson } from './names.ts'
+export { type Division, readDivisions } from './division.ts'
 export { putAreas }
 export { areaNames, listLevel, prefixOf } from './read.ts'
 

@@ -1,7 +1,10 @@
 /** Names of places as people say them, and how they are spelt. */
 import { pinyin } from 'pinyin-pro'
 
-const peoples = '蒙古|回|藏|苗|彝|壮|布依|满|侗|瑶|白|哈尼|傣|傈僳|佤|拉祜|水|纳西|景颇|阿昌|普米|怒|德昂|独龙|基诺|布朗'
+const peoples = [
+  '蒙古|回|藏|苗|彝|壮|布依|满|侗|瑶|白|哈尼|傣|傈僳|佤|拉祜|水|纳西|景颇|阿昌|普米|怒|德昂|独龙|基诺|布朗',
+  '土家|朝鲜|黎|畲|羌|土|仡佬|仫佬|毛南|撒拉|东乡|保安|裕固|哈萨克|柯尔克孜|塔吉克|锡伯|达斡尔|鄂温克|各',
+].join('|')
 const autonomous = new RegExp(`^(.+?)(?:(?:${peoples})族)+(?:自治)?(州|县|乡)$`)
 
 /** Kinds of residents' and villagers' committees, longest first, and what people call the place itself. */
