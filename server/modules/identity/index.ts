@@ -1,9 +1,13 @@
 /** Identity: signing in, posts and devices, notifications and files, said in the field's words. The platform does the work. */
+import { postBatchStates, postProposalStates } from '#contract/postbatches'
 import { provideOffices } from '#organisations'
 import type { Module } from '#platform'
 import { knowActs } from './acts.ts'
 import { agreementRoutes, tellAgreements } from './agreements.ts'
 import { auditRoutes } from './auditRoutes.ts'
+import { approvalTasks } from './batches/approvers.ts'
+import { batchRoutes } from './batches/routes.ts'
+import { smsJob } from './batches/sms.ts'
 import { fileRoutes } from './files.ts'
 import { postRoutes } from './held.ts'
 import { inboxRoutes } from './inbox.ts'
@@ -13,6 +17,9 @@ import { seed } from './seed.ts'
 
 export { addActs } from './acts.ts'
 export { type WatchedWish, watchedWishes } from './agreements.ts'
+export type { PostProposal, ProposalResult } from './batches/check.ts'
+export { addPostProposals, checkPostProposals, submitPostBatch } from './batches/propose.ts'
+export { withdrawPostProposals } from './batches/withdraw.ts'
 
 export const identity: Module = {
   name: 'identity',
@@ -23,12 +30,21 @@ export const identity: Module = {
       values: { face: ['mobile', 'console', 'screen'] },
       open: 'invented people, shown on the sign-in page',
     },
+    { table: 'identity.post_batch', placement: 'local', values: { state: postBatchStates } },
+    {
+      table: 'identity.post_proposal',
+      placement: 'local',
+      values: { state: postProposalStates },
+      sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
+    },
   ],
   handlers(services) {
     knowActs(services.operations)
-    return [routes, postRoutes, agreementRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) => part(services))
+    return [routes, postRoutes, batchRoutes, agreementRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) => part(services))
   },
   provides: () => provideOffices(giveToRegistered),
   projections: [tellAgreements, takeBackFirstSteps],
+  tasks: approvalTasks,
+  jobs: (services) => [smsJob(services)],
   seed,
 }

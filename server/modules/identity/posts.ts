@@ -7,18 +7,34 @@ import type { BodyOf } from '#contract/operation'
 import { apart, innerRoles, isAgency, isCommittee, type Role, roles } from '#contract/roles'
 import { hasMembers, memberWith } from '#members'
 import { directlyBelow } from '#organisations'
-import { cannot, type Context, DomainError, mustAgree, type Node, type Post, type Services, sql, tell, wrong } from '#platform'
+import {
+  cannot,
+  type Context,
+  DomainError,
+  mustAgree,
+  type Node,
+  type Post,
+  type Sentence,
+  type Services,
+  sql,
+  tell,
+  wrong,
+} from '#platform'
 import { maskPhone } from '#rules'
 import { settleIn } from './numbers.ts'
 import { seekNext } from './successors.ts'
 
-export function presentPost(post: Post): z.output<typeof PostShape> {
+export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): Sentence {
   // The guests of a committee are those with a seat in it.
-  const { zh, en } = post.role === 'GUEST' && isCommittee(post.node) ? { zh: '班子成员', en: 'Member of the committee' } : roles[post.role]
+  const { zh, en } = role === 'GUEST' && isCommittee(node) ? { zh: '班子成员', en: 'Member of the committee' } : roles[role]
+  return { zh, en }
+}
+
+export function presentPost(post: Post): z.output<typeof PostShape> {
   return {
     id: post.id,
     role: post.role,
-    roleName: { zh, en },
+    roleName: roleNameAt(post.role, post.node),
     organisationId: post.node.id,
     organisationName: post.node.name,
     organisationKind: post.node.kind,
@@ -44,7 +60,9 @@ const ofAgencies: readonly Role[] = ['AGENCY_HEAD', 'CASE_OFFICER']
 /** Nothing is ever below these, so nobody looks after others from there. */
 const plainBranches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'GROUP']
 
-function noSuchPost(node: Node, role: Role): DomainError {
+/** Why this role cannot be held at this node; undefined when it can. */
+export function findPlaceError(node: Node, role: Role): Sentence | undefined {
+  if (isAgency(node) === ofAgencies.includes(role) && (!plainBranches.includes(node.kind) || ofBranches.includes(role))) return undefined
   const [instead, orElse] = isAgency(node)
     ? ['请选办事机构的岗位', 'choose a post of an agency']
     : ofAgencies.includes(role)
@@ -52,7 +70,7 @@ function noSuchPost(node: Node, role: Role): DomainError {
       : ['请选支部的岗位，或换到上级党组织授予', 'choose a post of a branch, or give it at a superior organisation']
   const zh = `${node.name}没有${roles[role].zh}这个岗位，${instead}。`
   const en = `There is no ${roles[role].en.toLowerCase()} at ${node.name}; ${orElse}.`
-  return new DomainError('INVALID', { fields: [{ path: 'body.role', message: `${zh} / ${en}` }] })
+  return { zh, en }
 }
 
 const hasBranches = async (ctx: Context, organisationId: string): Promise<boolean> =>
@@ -101,8 +119,8 @@ export async function grant(
   const before = held.find((post) => post.id === postId)
   if (before !== undefined && (before.accountId !== accountId || before.nodeId !== node.id || before.role !== role))
     throw new DomainError('ID_TAKEN')
-  if (isAgency(node) !== ofAgencies.includes(role) || (plainBranches.includes(node.kind) && !ofBranches.includes(role)))
-    throw noSuchPost(node, role)
+  const misplaced = findPlaceError(node, role)
+  if (misplaced !== undefined) throw new DomainError('INVALID', { fields: roleField(misplaced) })
   refuseSeparate(
     held.filter((post) => post.id !== postId && post.accountId === accountId),
     role,
@@ -152,14 +170,20 @@ const toOneself = () =>
     'Nobody grants a post to oneself; ask another security administrator.',
   )
 
+const roleField = ({ zh, en }: Sentence) => [{ path: 'body.role', message: `${zh} / ${en}` }]
+
 /** @throws DomainError POSTS_SEPARATE when somebody with these posts cannot have this one */
 export function refuseSeparate(posts: readonly { role: Role }[], wanted: Role): void {
-  const excluded = posts.find((post) => excludes(post.role, wanted))
-  if (excluded !== undefined) throw separate(excluded.role, wanted)
+  const sentence = findSeparationError(posts, wanted)
+  if (sentence !== undefined) throw new DomainError('POSTS_SEPARATE', { sentence, fields: roleField(sentence) })
 }
 
-function separate(held: Role, wanted: Role): DomainError {
-  const zh = `此人已是${roles[held].zh}，不能兼任${roles[wanted].zh}：系统、安全、审计三员相互独立，也不兼业务岗位。`
-  const en = `This person is ${roles[held].en.toLowerCase()} already and cannot be ${roles[wanted].en.toLowerCase()} as well.`
-  return new DomainError('POSTS_SEPARATE', { sentence: { zh, en }, fields: [{ path: 'body.role', message: `${zh} / ${en}` }] })
+/** Why the holder of these posts cannot have this one; undefined when they can. */
+export function findSeparationError(posts: readonly { role: Role }[], wanted: Role): Sentence | undefined {
+  const held = posts.find((post) => excludes(post.role, wanted))?.role
+  if (held === undefined) return undefined
+  return {
+    zh: `此人已是${roles[held].zh}，不能兼任${roles[wanted].zh}：系统、安全、审计三员相互独立，也不兼业务岗位。`,
+    en: `This person is ${roles[held].en.toLowerCase()} already and cannot be ${roles[wanted].en.toLowerCase()} as well.`,
+  }
 }

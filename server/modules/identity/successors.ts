@@ -5,7 +5,7 @@ import { type Context, holdersOf, type Node, takeBack, tell } from '#platform'
 /** Kinds that are led by a 支部书记. */
 export const led = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
 
-const succeedKey = (nodeId: string) => `identity.toSucceed:${nodeId}`
+export const succeedKey = (nodeId: string) => `identity.toSucceed:${nodeId}`
 
 /** When nobody is left who can act for a branch, whoever looks after it is asked for the next, until there is one. */
 export async function seekNext(ctx: Context, node: Node): Promise<void> {

@@ -18,7 +18,18 @@ export { copyRosters, getFromRoster, keepRoster, MemberCopy } from './copy.ts'
 export { joinedIn } from './joined.ts'
 export { noteChange } from './ledger.ts'
 export { listEver, listLost, readStanding, type StandingNow } from './now.ts'
-export { hasMembers, listPhones, listRenumbered, membersCalled, memberWith, membersWithNumber, phoneOf, rostersWithin } from './reach.ts'
+export {
+  hasMembers,
+  listMemberLinks,
+  listPhones,
+  type MemberLink,
+  listRenumbered,
+  membersCalled,
+  memberWith,
+  membersWithNumber,
+  phoneOf,
+  rostersWithin,
+} from './reach.ts'
 export { nameDots } from './list.ts'
 export { namesOf as memberNamesOf, ownCounties } from './read.ts'
 export { endsBelow } from './standing.ts'

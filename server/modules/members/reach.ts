@@ -64,3 +64,26 @@ export async function hasMembers(ctx: Context, { id, county }: Pick<Node, 'id' |
     select exists (select from members.tally where county = ${county} and organisation_id = ${id} and all_members > 0) as there`)
   return there
 }
+
+/** What links a member to an account. */
+export interface MemberLink {
+  id: string
+  organisationId: string
+  name: string
+  /** Empty when the record has none. Never to be shown. */
+  phone: string
+}
+
+/** Current members inside the caller's scope who have one of these numbers or ids. */
+export async function listMemberLinks(
+  ctx: Context,
+  secrets: Secrets,
+  phoneHashes: readonly Buffer[],
+  ids: readonly string[],
+): Promise<MemberLink[]> {
+  const rows = await ctx.query(sql<Omit<MemberLink, 'phone'> & { phoneSealed: Buffer | null }>`
+    select id, organisation_id, name, phone_sealed from members.member m
+    where (phone_hash = any(${phoneHashes}::bytea[]) or id = any(${ids}::uuid[])) and ${ctx.scope.covers(sql`m.path`)}
+      and stage in ('FULL', 'PROBATIONARY') and membership = 'NORMAL'`)
+  return rows.map(({ phoneSealed, ...member }) => ({ ...member, phone: phoneSealed === null ? '' : secrets.open(phoneSealed) }))
+}
