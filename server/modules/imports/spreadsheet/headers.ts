@@ -1,0 +1,121 @@
+/** Finds the header of a table, which may have up to three rows, and matches its headings with the fields of an import. */
+import type { ImportField } from '../definition.ts'
+import { compact } from './cells.ts'
+import type { Row, Sheet } from './workbook.ts'
+
+export interface Header {
+  /** The first and the last line of the header. */
+  firstLine: number
+  lastLine: number
+}
+
+/** Rows with a value in which the header is looked for. */
+const searchedRows = 50
+
+const headingKey = (text: string) =>
+  compact(text)
+    .replaceAll(/[*★※]|:$/g, '')
+    .replaceAll(/[[【]/g, '(')
+    .replaceAll(/[\]】]/g, ')')
+    .toLowerCase()
+
+/** A lower rank is a better match. */
+interface Match {
+  key: string
+  rank: number
+}
+
+export class HeadingMatcher {
+  readonly #index = new Map<string, Match[]>()
+
+  constructor(fields: readonly ImportField[]) {
+    for (const { key, heading, synonyms = [] } of fields)
+      for (const [rank, name] of [heading.zh, heading.en, ...synonyms, key].entries())
+        this.#index.set(headingKey(name), [...(this.#index.get(headingKey(name)) ?? []), { key, rank }])
+  }
+
+  #find(name: string, penalty: number): Match[] {
+    return (this.#index.get(name) ?? []).map(({ key, rank }) => ({ key, rank: rank + penalty }))
+  }
+
+  /** A heading may be numbered (3.性别), explain itself (姓名（必填）) or be narrowed (联系电话（固定电话）). */
+  match(text: string): Match[] {
+    if (text === '' || text.length > 200) return []
+    const name = headingKey(text).replace(/^\d{1,2}[.、]/, '')
+    if (!name.includes('(')) return this.#find(name, 0)
+    const [, outer = '', inner = ''] = /^([^(]*)\(([^)]*)/.exec(name) ?? []
+    const outerMatches = this.#find(outer, 200)
+    return [...this.#find(name, 0), ...(outerMatches.length > 0 ? this.#find(inner, 100) : []), ...outerMatches]
+  }
+
+  /** The number of different headings in a row. */
+  count(row: Row): number {
+    return new Set(row.cells.filter((text) => this.match(text).length > 0)).size
+  }
+
+  /** @param headings per column, its texts from the top of the header down @returns per column a field key or null; no field twice */
+  assign(headings: readonly (readonly string[])[]): (string | null)[] {
+    const candidates = headings.flatMap((parts, column) => {
+      const parent = parts.at(-2)
+      const isOnlyChild = parent !== undefined && headings.filter((other) => other.at(-2) === parent).length === 1
+      const names = [parts.join(''), parts.at(-1) ?? '', isOnlyChild ? parent : '']
+      return names.flatMap((name, n) => this.match(name).map(({ key, rank }) => ({ key, column, rank: rank + 1000 * n })))
+    })
+    const columns = headings.map((): string | null => null)
+    for (const { key, column } of candidates.toSorted((a, b) => a.rank - b.rank))
+      if (columns[column] === null && !columns.includes(key)) columns[column] = key
+    return columns
+  }
+}
+
+/** Whether two adjacent rows belong to one header. */
+function belongTogether(sheet: Sheet, matcher: HeadingMatcher, upper: Row | undefined, lower: Row | undefined): boolean {
+  if (
+    upper === undefined ||
+    lower?.line !== upper.line + 1 ||
+    lower.cells.some((text) => /\d{4}/.test(text) && matcher.match(text).length === 0)
+  )
+    return false
+  const merges = sheet.merges.filter(({ top, bottom }) => top <= upper.line && bottom >= upper.line)
+  if (merges.some(({ bottom, left }) => bottom > upper.line && matcher.match(upper.cells[left] ?? '').length > 0)) return true
+  const texts = upper.cells.filter((text) => text !== '')
+  if (texts.length < 2 || texts.some((text) => /[:：]./.test(text)) || matcher.count(lower) === 0) return false
+  // Group headings above a complete row of headings.
+  if (merges.some(({ left, right }) => right > left) && matcher.count(lower) > matcher.count(upper)) return true
+  // Without merges, as in CSV, the lower row is empty or the same below most headings.
+  const headed = upper.cells.flatMap((text, column) => (matcher.match(text).length > 0 ? [[text, lower.cells[column] ?? '']] : []))
+  return headed.length > 0 && 2 * headed.filter(([above, below]) => below === '' || below === above).length >= headed.length
+}
+
+/** The header around the row at `index`. */
+export function headerAround(sheet: Sheet, matcher: HeadingMatcher, index: number): Header {
+  const { rows } = sheet
+  let [first, last] = [index, index]
+  while (last - first < 2 && belongTogether(sheet, matcher, rows[last], rows[last + 1])) last++
+  while (last - first < 2 && belongTogether(sheet, matcher, rows[first - 1], rows[first])) first--
+  return { firstLine: rows[first]?.line ?? 1, lastLine: rows[last]?.line ?? 1 }
+}
+
+/** The first row that names about as many fields as any other. Without any known heading, the first of the fullest rows. */
+export function findHeader(sheet: Sheet, matcher: HeadingMatcher): Header {
+  const rows = sheet.rows.slice(0, searchedRows)
+  const known = rows.map((row) => matcher.count(row))
+  const scores = known.some((count) => count > 1) ? known : rows.map((row) => row.cells.filter((text) => text !== '').length)
+  const best = Math.max(...scores)
+  const index = scores.findIndex((score) => score >= 0.7 * best)
+  return headerAround(sheet, matcher, Math.max(0, index))
+}
+
+/** Per column, its different texts from the top of the header down. A heading that is merged sideways stands over each of its columns. */
+export function headingsOf(sheet: Sheet, { firstLine, lastLine }: Header, width: number): string[][] {
+  const rows = sheet.rows.filter(({ line }) => line >= firstLine && line <= lastLine)
+  const merges = sheet.merges.filter(({ top, left, right }) => right > left && top >= firstLine && top < lastLine)
+  return Array.from({ length: width }, (_, column) => {
+    const texts = rows.map(({ line, cells }) => {
+      const merge = merges.find(({ top, left, right }) => top === line && left <= column && column <= right)
+      const isUsed = merge !== undefined && rows.some((row) => row.line > line && row.cells[column])
+      return cells[isUsed ? merge.left : column] ?? ''
+    })
+    return [...new Set(texts)].filter((text) => text !== '')
+  })
+}

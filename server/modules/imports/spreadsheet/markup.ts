@@ -1,0 +1,82 @@
+/** Reads the HTML tables and "XML Spreadsheet 2003" files that older systems export under the name .xls. */
+import { fromHtml } from 'hucre'
+import { generalFormat, setNumber } from './numbers.ts'
+import { cleanText, damagedFile, limitExceeded, limits, type Sheet, type WorkbookBuilder } from './workbook.ts'
+import { decodeXml, parseXml } from './xml.ts'
+
+function countMatches(text: string, pattern: RegExp): number {
+  let count = 0
+  while (pattern.test(text)) count++
+  return count
+}
+
+/** Each table becomes a sheet. */
+export function readHtml(html: string, name: string, builder: WorkbookBuilder): void {
+  if (countMatches(html, /<tr[\s>]/gi) > limits.rows) throw limitExceeded('rows')
+  const tables = html.split(/(?=<table[\s>])/i).filter((part) => /^<table/i.test(part))
+  if (tables.length === 0) throw damagedFile()
+  for (const [index, table] of tables.entries()) {
+    const sheet = builder.addSheet(tables.length === 1 ? name : `${name} ${index + 1}`)
+    const { rows, merges = [] } = fromHtml(table, { typeInference: false, classes: false })
+    // The library stops without an error at markup that it cannot read.
+    if (rows.length < countMatches(table, /<tr(\s[^<>]*)?>\s*<t[dh]/gi)) throw damagedFile()
+    sheet.merges = merges.map((merge) => ({ top: merge.startRow + 1, bottom: merge.endRow + 1, left: merge.startCol, right: merge.endCol }))
+    for (const [row, cells] of rows.entries())
+      for (const [column, value] of cells.entries()) builder.setCell(sheet, row + 1, column, cleanText(String(value ?? '')))
+  }
+}
+
+export async function readXmlSpreadsheet(xml: string, builder: WorkbookBuilder): Promise<void> {
+  if (countMatches(xml, /<\/(ss:)?Row>/g) > limits.rows) throw limitExceeded('rows')
+  let sheet: Sheet | undefined
+  let line = 0
+  let column = 0
+  let nextColumn = 0
+  let hidden = false
+  let inComment = false
+  let type: string | undefined
+  let value = ''
+  const bytes = Buffer.from(xml)
+  const chunks = Array.from({ length: Math.ceil(bytes.length / 65_536) }, (_, n) => bytes.subarray(n * 65_536, (n + 1) * 65_536))
+  await parseXml(chunks, {
+    open(name, attributes) {
+      const get = (key: string) => attributes()[`ss:${key}`] ?? attributes()[key]
+      if (name === 'Worksheet') {
+        sheet = builder.addSheet(decodeXml(get('Name') ?? ''))
+        line = 0
+      } else if (name === 'Row') {
+        line = Number(get('Index') ?? line + 1)
+        nextColumn = 0
+        hidden = get('Hidden') === '1'
+      } else if (name === 'Cell') {
+        column = Number(get('Index') ?? nextColumn + 1) - 1
+        const merge = {
+          top: line,
+          bottom: line + Number(get('MergeDown') ?? 0),
+          left: column,
+          right: column + Number(get('MergeAcross') ?? 0),
+        }
+        if (merge.bottom > line || merge.right > column) sheet?.merges.push(merge)
+        nextColumn = merge.right + 1
+      } else if (name === 'Comment') inComment = true
+      else if (name === 'Visible' || (name === 'Data' && !inComment)) {
+        type = get('Type')
+        value = ''
+      }
+    },
+    text(part) {
+      value += part
+    },
+    close(name) {
+      if (name === 'Comment') inComment = false
+      if (sheet === undefined) return
+      if (name === 'Visible') sheet.hidden = value.includes('Hidden')
+      if (name !== 'Data' || inComment) return
+      const row =
+        type === 'Number' && value.trim() !== '' && Number.isFinite(Number(value))
+          ? setNumber(builder, sheet, { line, column, value: Number(value), format: generalFormat, date1904: false })
+          : builder.setCell(sheet, line, column, cleanText(type === 'DateTime' ? value.slice(0, 10) : value))
+      if (hidden && row !== undefined) row.hidden = true
+    },
+  })
+}

@@ -1,0 +1,134 @@
+/** The messages about sheets, columns and rows that are not imported as they stand. */
+import type { ImportField } from '../definition.ts'
+import type { Notice } from './tables.ts'
+import { columnName, type Row, type Sheet } from './workbook.ts'
+
+/** Rows of one sheet that are named one by one. */
+const maxListed = 30
+
+const warning = (sheet: Sheet, line: number | null, zh: string, en: string): Notice => ({
+  severity: 'warning',
+  sheet: sheet.name,
+  line,
+  message: { zh: `工作表“${sheet.name}”${zh}`, en: `Sheet "${sheet.name}": ${en}` },
+})
+
+const error = (sheet: Sheet, zh: string, en: string): Notice => ({ ...warning(sheet, null, zh, en), severity: 'error' })
+
+const namesOf = (fields: readonly ImportField[]) => ({
+  zh: fields.map(({ heading }) => `“${heading.zh}”`).join('、'),
+  en: fields.map(({ heading }) => `"${heading.en}"`).join(', '),
+})
+
+/** The start of a text, without identity and telephone numbers: notices are stored with the result. */
+const excerpt = (text: string) =>
+  Array.from(
+    text
+      .slice(0, 200)
+      .replaceAll(/\s+/g, ' ')
+      .replaceAll(/\d{7,}X?/gi, '***'),
+  )
+    .slice(0, 40)
+    .join('')
+
+const listOf = (lines: readonly number[]) => lines.slice(0, 200).join(', ') + (lines.length > 200 ? ' …' : '')
+
+export function unusedSheet(sheet: Sheet, missing: readonly ImportField[]): Notice {
+  const names = namesOf(missing)
+  const [zh, en] = sheet.hidden
+    ? ['：该表已隐藏', ': it is hidden']
+    : missing.length > 0
+      ? [`：没有找到${names.zh}列`, `: no column was found for ${names.en}`]
+      : ['', '']
+  return warning(
+    sheet,
+    null,
+    `（${sheet.rows.length} 行）未导入${zh}。如需导入，请勾选该表并选择对应的列。`,
+    `its ${sheet.rows.length} rows are not imported${en}. To import it, select it and map its columns.`,
+  )
+}
+
+export const missingColumns = (sheet: Sheet, missing: readonly ImportField[]): Notice =>
+  error(sheet, `缺少${namesOf(missing).zh}列，请选择对应的列。`, `choose a column for ${namesOf(missing).en}.`)
+
+export const mappedTwice = (sheet: Sheet, field: ImportField): Notice =>
+  error(sheet, `有多列对应“${field.heading.zh}”，请只保留一列。`, `several columns are mapped to "${field.heading.en}". Keep one.`)
+
+export const noRows = (): Notice => ({
+  severity: 'error',
+  sheet: null,
+  line: null,
+  message: {
+    zh: '没有找到可导入的数据。请检查表头是否与模板一致，或手动选择对应的列。',
+    en: 'No rows to import were found. Compare the headings with the template, or map the columns by hand.',
+  },
+})
+
+export function unusedColumn(
+  sheet: Sheet,
+  { column, heading, count }: { column: number; heading: string; count: number },
+  isSerial: boolean,
+): Notice {
+  const [name, title] = [columnName(column), excerpt(heading)]
+  return warning(
+    sheet,
+    null,
+    `的 ${name} 列${title === '' ? '（无表头）' : `“${title}”`}未导入${isSerial ? '。' : `，其中 ${count} 个单元格有内容。如需导入，请为该列选择字段。`}`,
+    `column ${name} ${title === '' ? '(no heading)' : `"${title}"`} is not imported${isSerial ? '.' : `; ${count} of its cells have a value. To import it, choose a field for it.`}`,
+  )
+}
+
+export const newHeader = (sheet: Sheet, { line }: Row): Notice =>
+  warning(
+    sheet,
+    line,
+    `第 ${line} 行是另一个表头，其后各行按该表头读取。`,
+    `row ${line} is another header; the rows below it are read by its headings.`,
+  )
+
+export const defaultsUsed = (
+  sheet: Sheet,
+  fields: readonly ImportField[],
+  values: Readonly<Record<string, string>>,
+  line: number | null,
+): Notice[] =>
+  fields
+    .filter(({ key }) => key in values)
+    .map(({ key, heading }) =>
+      warning(
+        sheet,
+        line,
+        `${line === null ? '' : `第 ${line} 行之后`}未填写“${heading.zh}”的行，按“${values[key]}”导入。`,
+        `rows${line === null ? '' : ` below row ${line}`} without "${heading.en}" are imported with "${values[key]}".`,
+      ),
+    )
+
+export function skippedRows(sheet: Sheet, rows: readonly Row[]): Notice[] {
+  const listed = rows.slice(0, maxListed).map(({ line, cells }) => {
+    const text = excerpt(cells.join(' ').trim())
+    return warning(sheet, line, `第 ${line} 行不是数据行，未导入：${text}`, `row ${line} is not a data row and is not imported: ${text}`)
+  })
+  const rest = rows.slice(maxListed).map(({ line }) => line)
+  if (rest.length === 0) return listed
+  return [
+    ...listed,
+    warning(
+      sheet,
+      null,
+      `另有 ${rest.length} 行不是数据行，未导入：第 ${listOf(rest)} 行。`,
+      `${rest.length} more rows are not data rows: ${listOf(rest)}.`,
+    ),
+  ]
+}
+
+export const hiddenRows = (sheet: Sheet, lines: readonly number[]): Notice[] =>
+  lines.length === 0
+    ? []
+    : [
+        warning(
+          sheet,
+          null,
+          `有 ${lines.length} 行被隐藏或筛选，将一并导入：第 ${listOf(lines)} 行。不需要的，请在文件中删除。`,
+          `${lines.length} hidden or filtered rows are imported too: ${listOf(lines)}. Delete them from the file if they are not wanted.`,
+        ),
+      ]

@@ -1,0 +1,232 @@
+/** From a workbook to rows: propose a column mapping, apply it, and report everything that is not imported. */
+import type { Words } from '#contract/vocabulary'
+import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
+import { compact, rowError } from './cells.ts'
+import { findHeader, type Header, headerAround, HeadingMatcher, headingsOf } from './headers.ts'
+import * as notices from './notices.ts'
+import { missingResult, type Row, type Sheet, type Workbook } from './workbook.ts'
+
+/** How one sheet is read. Plain JSON, which the user may change. */
+export interface SheetMapping extends Header {
+  sheet: string
+  /** False for cover sheets, hidden sheets and sheets that lack a required column. */
+  use: boolean
+  /** By column, from A: the key of its field, or null when it is not imported. */
+  columns: (string | null)[]
+  /** The value of a field that has no column, such as the branch that the sheet is named after. */
+  defaults: Record<string, string>
+}
+
+/** What the mapping page shows of a sheet. */
+export interface SheetSummary {
+  sheet: string
+  hidden: boolean
+  /** Rows with a value below the header. */
+  rowCount: number
+  /** By column, from A. `samples` are its first three values, not masked. */
+  columns: { heading: string; samples: string[] }[]
+}
+
+/** A finding about the file. An `error` means that the mapping must be changed before anything is imported. */
+export interface Notice {
+  severity: 'error' | 'warning'
+  sheet: string | null
+  line: number | null
+  /** Names the sheet, and the row or column. */
+  message: Words
+}
+
+/** A field whose value may stand in the sheet's name or in a title above its rows, instead of in a column. */
+export interface TitleField extends ImportField {
+  /** @returns the value that a title names, or undefined */
+  fromTitle(title: string): string | undefined
+}
+
+const isTitleField = (field: ImportField): field is TitleField => 'fromTitle' in field
+const widthOf = (sheet: Sheet) => sheet.rows.reduce((width, row) => Math.max(width, row.cells.length), 0)
+const textsOf = (row: Row) => row.cells.filter((text) => text !== '')
+
+/** The values that titles give to fields without a column. The first title that names one wins. */
+function valuesInTitles(fields: readonly ImportField[], columns: SheetMapping['columns'], titles: readonly string[]) {
+  const values: Record<string, string> = {}
+  for (const field of fields.filter(isTitleField)) {
+    const value = columns.includes(field.key) ? undefined : titles.map((title) => field.fromTitle(title.slice(0, 200))).find(Boolean)
+    if (value !== undefined) values[field.key] = value
+  }
+  return values
+}
+
+const missingFields = (fields: readonly ImportField[], { columns, defaults }: Pick<SheetMapping, 'columns' | 'defaults'>) =>
+  fields.filter(({ key, required }) => required === true && !columns.includes(key) && !defaults[key])
+
+/** @returns one mapping per sheet, in the order of the workbook */
+export function proposeMapping(workbook: Workbook, fields: readonly ImportField[]): SheetMapping[] {
+  const matcher = new HeadingMatcher(fields)
+  return workbook.sheets.map((sheet) => {
+    const header = findHeader(sheet, matcher)
+    const columns = matcher.assign(headingsOf(sheet, header, widthOf(sheet)))
+    const titles = sheet.rows.filter(({ line }) => line < header.firstLine).flatMap(textsOf)
+    const defaults = valuesInTitles(fields, columns, [...titles.toReversed(), sheet.name])
+    const use = !sheet.hidden && columns.some((key) => key !== null) && missingFields(fields, { columns, defaults }).length === 0
+    return { sheet: sheet.name, use, ...header, columns, defaults }
+  })
+}
+
+/** @param mapping one per sheet, in the order of the workbook */
+export function summarizeSheets(workbook: Workbook, mapping: readonly SheetMapping[]): SheetSummary[] {
+  return workbook.sheets.map((sheet, index) => {
+    const header = mapping[index] ?? { firstLine: 1, lastLine: 1 }
+    const body = sheet.rows.filter(({ line }) => line > header.lastLine)
+    const first = body.slice(0, 200)
+    const columns = headingsOf(sheet, header, widthOf(sheet)).map((parts, column) => ({
+      heading: parts.join(' / '),
+      samples: first.flatMap(({ cells }) => (cells[column] ? [cells[column].slice(0, 60)] : [])).slice(0, 3),
+    }))
+    return { sheet: sheet.name, hidden: sheet.hidden, rowCount: body.length, columns }
+  })
+}
+
+const totalLabel = /^((合计|总计|小计|共计|total)(:.*|\d.*|人数)?|共\d+.{0,3}|以下空白)$/i
+const footerLabel =
+  /^(注|备注|说明|填表说明|填[表报](人|单位|日期|时间)|制表人?|审核人?|负责人|经办人|联系人|.{0,8}(签字|签名|盖章|公章)\)?):/
+const dittoMark = /^(同上|〃|″)$/
+const serialHeading = /^(序号|序|编号|行号|no\.?|#)$/i
+
+/** Totals, signatures, remarks and titles that are merged across the table. A row with an identity or mobile number is data. */
+function isRemark(row: Row, mergedLines: ReadonlySet<number>): boolean {
+  const first = compact(row.cells.find((text) => text !== '') ?? '')
+  if (footerLabel.test(first) || totalLabel.test(first)) return !row.cells.some((text) => /^\d{17}[\dX]$/i.test(text))
+  return mergedLines.has(row.line) && textsOf(row).length === 1
+}
+
+function cellsOf(row: Row, columns: SheetMapping['columns'], dateKeys: ReadonlySet<string>, previous: SourceRow | undefined) {
+  const cells: Record<string, string> = {}
+  for (const [column, key] of columns.entries()) {
+    if (key === null) continue
+    const text = row.cells[column] ?? ''
+    if (row.ambiguous?.includes(column) && dateKeys.has(key)) cells[key] = `${text}或${text}0`
+    else cells[key] = text.length <= 2 && dittoMark.test(text) ? (previous?.cells[key] ?? text) : text
+  }
+  return cells
+}
+
+/** Appends the data rows of one sheet to `rows`. */
+function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetMapping, rows: SourceRow[]): Notice[] {
+  const matcher = new HeadingMatcher(fields)
+  const width = widthOf(sheet)
+  const dateKeys = new Set(fields.filter(({ heading }) => /日期|时间|年月|哪天/.test(heading.zh)).map(({ key }) => key))
+  const mergedLines = new Set(sheet.merges.filter(({ left, right }) => right - left >= 2).map(({ top }) => top))
+  const found: Notice[] = []
+  const skipped: Row[] = []
+  const hidden: number[] = []
+  /** Cells that are not imported, by column and heading. */
+  const unused = new Map<string, { column: number; heading: string; count: number }>()
+  let { columns, defaults, lastLine } = mapping
+  let headings = headingsOf(sheet, mapping, width)
+  let previous: SourceRow | undefined
+  const headerRow = sheet.rows.find(({ line }) => line === mapping.firstLine)
+
+  for (const [index, row] of sheet.rows.entries()) {
+    if (row.line < mapping.firstLine) skipped.push(row)
+    if (row.line <= lastLine) continue
+
+    // A header that is repeated on each printed page, or that starts another table.
+    const leading = row.cells.slice(0, 4).filter((text) => text.length > 1 && matcher.match(text).length > 0)
+    if (leading.length > 0 && 2 * matcher.count(row) > textsOf(row).length && matcher.count(row) > 1) {
+      const isSame = row.cells.join('\t') === headerRow?.cells.join('\t')
+      const header = isSame
+        ? { firstLine: row.line, lastLine: row.line + mapping.lastLine - mapping.firstLine }
+        : headerAround(sheet, matcher, index)
+      headings = headingsOf(sheet, isSame ? mapping : header, width)
+      columns = isSame ? mapping.columns : matcher.assign(headings)
+      lastLine = header.lastLine
+      if (isSame) skipped.push(row)
+      else found.push(notices.newHeader(sheet, row))
+      continue
+    }
+
+    const texts = textsOf(row)
+    const titled = texts.length <= 3 ? valuesInTitles(fields, columns, texts.slice(0, 1)) : {}
+    const isTitle = Object.keys(titled).length > 0 && (texts.length === 1 || isRemark(row, mergedLines))
+    if (isTitle || isRemark(row, mergedLines)) {
+      // A title starts a section; a signature such as 填报单位：… ends one.
+      if (isTitle && texts.length === 1) {
+        defaults = { ...defaults, ...titled }
+        found.push(...notices.defaultsUsed(sheet, fields, titled, row.line))
+      } else skipped.push(row)
+      continue
+    }
+
+    for (const [column, text] of row.cells.entries()) {
+      if (text === '' || (columns[column] ?? null) !== null) continue
+      const heading = headings[column]?.join(' / ') ?? ''
+      const entry = unused.get(`${column} ${heading}`) ?? { column, heading, count: 0 }
+      entry.count++
+      unused.set(`${column} ${heading}`, entry)
+    }
+    if (!row.cells.some((text, column) => text !== '' && (columns[column] ?? null) !== null)) {
+      if (texts.length > 1 || !/^\d+$/.test(texts[0] ?? '')) skipped.push(row)
+      continue
+    }
+    const cells = cellsOf(row, columns, dateKeys, previous)
+    for (const [key, value] of Object.entries(defaults)) cells[key] ||= value
+    previous = { sheet: sheet.name, line: row.line, cells }
+    rows.push(previous)
+    if (row.hidden) hidden.push(row.line)
+  }
+
+  return [
+    ...notices.defaultsUsed(sheet, fields, mapping.defaults, null),
+    ...[...unused.values()].map((entry) => notices.unusedColumn(sheet, entry, serialHeading.test(compact(entry.heading)))),
+    ...found,
+    ...notices.skippedRows(sheet, skipped),
+    ...notices.hiddenRows(sheet, hidden),
+  ]
+}
+
+/**
+ * @param mapping one per sheet, in the order of the workbook. A sheet without one is not imported. Unknown field keys count as null.
+ * @returns the data rows of all sheets in use, and a notice for each sheet, column and row that is not imported
+ */
+export function applyMapping(
+  workbook: Workbook,
+  fields: readonly ImportField[],
+  mapping: readonly SheetMapping[],
+): { rows: SourceRow[]; notices: Notice[] } {
+  const keys = new Set(fields.map(({ key }) => key))
+  const rows: SourceRow[] = []
+  const found = workbook.sheets.flatMap((sheet, index): Notice[] => {
+    if (sheet.rows.length === 0) return []
+    const given = mapping[index]
+    if (given === undefined) return [notices.unusedSheet(sheet, [])]
+    const columns = given.columns.map((key) => (key !== null && keys.has(key) ? key : null))
+    const defaults = Object.fromEntries(Object.entries(given.defaults).filter(([key, value]) => keys.has(key) && value !== ''))
+    const missing = missingFields(fields, { columns, defaults })
+    if (!given.use) return [notices.unusedSheet(sheet, missing)]
+    if (missing.length > 0) return [notices.missingColumns(sheet, missing)]
+    const twice = fields.find(({ key }) => columns.indexOf(key) !== columns.lastIndexOf(key))
+    return twice === undefined ? readSheet(sheet, fields, { ...given, columns, defaults }, rows) : [notices.mappedTwice(sheet, twice)]
+  })
+  return { rows, notices: rows.length > 0 || found.some(({ severity }) => severity === 'error') ? found : [...found, notices.noRows()] }
+}
+
+const errorValue = /^#(N\/A|NULL!|DIV\/0!|VALUE!|REF!|NAME\?|NUM!|SPILL!|CALC!|ERR!|#{3,})$/
+
+/** `format.parse`, after failing the cells that hold a formula's error instead of a value. Use this rather than `parse` itself. */
+export function parseRow<Value>(format: ImportFormat<Value>, row: SourceRow, today: string): ParsedRow<Value> {
+  const parsed = format.parse(row, today)
+  const errors = Object.entries(row.cells)
+    .filter(([, text]) => text.startsWith('#') && (text === missingResult || errorValue.test(text)))
+    .map(([key, text]) =>
+      text === missingResult
+        ? rowError(
+            key,
+            '该单元格的公式没有保存计算结果。请用 Excel 或 WPS 打开并保存后重新上传，或直接填写内容。',
+            'The formula in this cell was saved without its result. Open and save the file in Excel or WPS, or enter the value.',
+          )
+        : rowError(key, `该单元格是错误值 ${text}，请填写正确的内容。`, `The cell holds the error ${text}. Enter the value.`),
+    )
+  if (errors.length === 0) return parsed
+  const others = parsed.problems.filter(({ field }) => !errors.some((error) => error.field === field))
+  return { value: undefined, display: parsed.display, problems: [...errors, ...others] }
+}

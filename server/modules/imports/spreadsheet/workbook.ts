@@ -1,0 +1,153 @@
+/** A workbook as text, whatever format it came in, and the limits on its size. */
+import { type DomainError, wrong } from '#platform'
+
+/** What one file may hold. Rows and cells count those with a value, in all sheets together. */
+export const limits = {
+  fileBytes: 30 * 1024 * 1024,
+  unpackedBytes: 256 * 1024 * 1024,
+  rows: 200_000,
+  columns: 256,
+  cells: 6_000_000,
+  sheets: 1000,
+} as const
+
+export interface Row {
+  /** Row number as the spreadsheet program shows it, from 1. */
+  line: number
+  /** Trimmed text by column, from column A. Empty cells at the end are left out. */
+  cells: string[]
+  hidden?: true
+  /** Columns that hold a number such as 1985.1, which may have been typed as 1985.10. */
+  ambiguous?: number[]
+}
+
+/** Lines count from 1 and columns from 0; both ends are included. */
+export interface Merge {
+  top: number
+  bottom: number
+  left: number
+  right: number
+}
+
+export interface Sheet {
+  name: string
+  hidden: boolean
+  /** The rows that have a value, in order. A cell that is merged downwards has its text in each of them. */
+  rows: Row[]
+  merges: Merge[]
+}
+
+export interface Workbook {
+  sheets: Sheet[]
+}
+
+/** The text of a formula cell that was saved without its result. */
+export const missingResult = '#NO_RESULT!'
+
+/** A, B, … Z, AA. @param index from 0 */
+export const columnName = (index: number): string =>
+  (index < 26 ? '' : columnName(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26))
+
+export const fileError = (zh: string, en: string): DomainError => wrong('INVALID', 'body.file', zh, en)
+
+export const damagedFile = (): DomainError =>
+  fileError(
+    '文件已损坏或格式不受支持。请用 Excel 或 WPS 打开，另存为 .xlsx 后重新上传。',
+    'The file is damaged or in an unsupported format. Open it in Excel or WPS, save it as .xlsx and upload it again.',
+  )
+
+export const passwordProtected = (): DomainError =>
+  fileError(
+    '文件设有打开密码。请用 Excel 或 WPS 取消密码，保存后重新上传。',
+    'The file is protected by a password. Remove the password in Excel or WPS and upload it again.',
+  )
+
+const megabytes = (bytes: number) => bytes / 1024 / 1024
+
+export function limitExceeded(limit: Exclude<keyof typeof limits, 'columns'>): DomainError {
+  const [zh, en] = {
+    fileBytes: [`文件超过 ${megabytes(limits.fileBytes)} MB`, `The file is larger than ${megabytes(limits.fileBytes)} MB`],
+    unpackedBytes: [
+      `文件解压后超过 ${megabytes(limits.unpackedBytes)} MB`,
+      `The file unpacks to more than ${megabytes(limits.unpackedBytes)} MB`,
+    ],
+    rows: [`文件超过 ${limits.rows} 行`, `The file has more than ${limits.rows} rows`],
+    cells: [`文件超过 ${limits.cells} 个单元格`, `The file has more than ${limits.cells} cells`],
+    sheets: [`文件超过 ${limits.sheets} 个工作表`, `The file has more than ${limits.sheets} sheets`],
+  }[limit]
+  return fileError(`${zh}，请拆分后分批导入。`, `${en}. Split it and import the parts.`)
+}
+
+/** Trims, and removes invisible characters and those that PostgreSQL cannot store. */
+export function cleanText(text: string): string {
+  const clean = text
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/[^\P{Cc}\n\t]|[\p{Cs}\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/gu, '')
+    .trim()
+  // V8 keeps a substring of 13 characters or more as a view of its source, which would keep the whole unpacked file in memory.
+  return clean.length < 13 ? clean : Buffer.from(clean).toString()
+}
+
+/** Collects the cells of all formats and enforces the limits. */
+export class WorkbookBuilder {
+  readonly #sheets: Sheet[] = []
+  #rows = 0
+  #cells = 0
+
+  addSheet(name: string, hidden = false): Sheet {
+    if (this.#sheets.length === limits.sheets) throw limitExceeded('sheets')
+    const sheet = { name: cleanText(name), hidden, rows: [], merges: [] }
+    this.#sheets.push(sheet)
+    return sheet
+  }
+
+  /** Call in order of lines. @param text from `cleanText` @returns the row, or undefined for an empty cell */
+  setCell(sheet: Sheet, line: number, column: number, text: string): Row | undefined {
+    if (text === '') return undefined
+    if (!Number.isInteger(line) || line < 1 || !Number.isInteger(column) || column < 0) throw damagedFile()
+    if (column >= limits.columns) {
+      const place = `${columnName(column)}${line}`
+      throw fileError(
+        `工作表“${sheet.name}”超过 ${limits.columns} 列（单元格 ${place} 有内容），请删除多余的列。`,
+        `Sheet "${sheet.name}" has more than ${limits.columns} columns (cell ${place} has a value). Delete the extra columns.`,
+      )
+    }
+    let row = sheet.rows.at(-1)
+    if (row?.line !== line) {
+      if (++this.#rows > limits.rows) throw limitExceeded('rows')
+      // An array that has grown by `push` has spare room; a copy has none.
+      if (row !== undefined) row.cells = row.cells.slice()
+      row = { line, cells: [] }
+      sheet.rows.push(row)
+    }
+    this.#write(row, column, text)
+    return row
+  }
+
+  #write(row: Row, column: number, text: string): void {
+    this.#cells += Math.max(1, column + 1 - row.cells.length)
+    if (this.#cells > limits.cells) throw limitExceeded('cells')
+    while (row.cells.length < column) row.cells.push('')
+    row.cells[column] = text
+  }
+
+  finish(): Workbook {
+    for (const sheet of this.#sheets) {
+      sheet.rows.sort((a, b) => a.line - b.line)
+      const positions = new Map(sheet.merges.length === 0 ? [] : sheet.rows.map((row, index) => [row.line, index]))
+      for (const merge of sheet.merges) this.#fillDown(sheet.rows, positions.get(merge.top), merge)
+    }
+    return { sheets: this.#sheets }
+  }
+
+  #fillDown(rows: readonly Row[], start: number | undefined, { left, bottom }: Merge): void {
+    const first = rows[start ?? -1]
+    const text = first?.cells[left]
+    if (start === undefined || !text) return
+    for (let index = start + 1, row = rows[index]; row !== undefined && row.line <= bottom; row = rows[++index]) {
+      // A value that the merge hides is replaced: the user sees only the first.
+      this.#write(row, left, text)
+      if (first?.ambiguous?.includes(left)) (row.ambiguous ??= []).push(left)
+    }
+  }
+}

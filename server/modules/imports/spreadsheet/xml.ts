@@ -1,0 +1,44 @@
+/** Streaming XML with namespace prefixes removed. No DTD is read, so no entity is expanded or fetched. */
+import { Parser } from 'saxen'
+import { damagedFile } from './workbook.ts'
+
+export interface XmlHandlers {
+  /** @param attributes raw values: pass names through `decodeXml` */
+  open(name: string, attributes: () => Readonly<Record<string, string | undefined>>): void
+  text?(text: string): void
+  close?(name: string): void
+}
+
+const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
+
+/** Unlike saxen's own decoder, this keeps characters beyond U+FFFF, which occur in names. */
+export const decodeXml = (text: string): string =>
+  text.includes('&')
+    ? text.replaceAll(/&(?:#(x[\da-fA-F]{1,5}|\d{1,6})|(amp|lt|gt|quot|apos));/g, (_, code?: string, name?: string) =>
+        code === undefined ? (entities[name ?? ''] ?? '') : String.fromCodePoint(Number(`0${code}`)),
+      )
+    : text
+
+const localName = (name: string) => name.slice(name.indexOf(':') + 1)
+
+/** Characters without a complete tag. The parser scans them again with each chunk; a cell holds 32,767 at most. */
+const maxToken = 2_000_000
+
+export async function parseXml(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, handlers: XmlHandlers): Promise<void> {
+  let pending = 0
+  const parser = new Parser()
+    .on('openTag', (name, attributes) => {
+      pending = 0
+      handlers.open(localName(name), attributes)
+    })
+    .on('closeTag', (name) => handlers.close?.(localName(name)))
+    .on('text', (text) => handlers.text?.(decodeXml(text)))
+    .on('cdata', (text) => handlers.text?.(text))
+  const decoder = new TextDecoder()
+  for await (const chunk of chunks) {
+    pending += chunk.length
+    if (pending > maxToken) throw damagedFile()
+    parser.write(decoder.decode(chunk, { stream: true }))
+  }
+  parser.end()
+}
