@@ -1,4 +1,8 @@
 /** Imports 数据导入: one flow for every spreadsheet that is loaded into the platform. */
 import type { Module } from '#platform'
+import { jobs } from './jobs.ts'
+import { routes } from './routes.ts'
+import { tables } from './tables.ts'
+import { tasks } from './tasks.ts'
 
-export const imports: Module = { name: 'imports', tables: [] }
+export const imports: Module = { name: 'imports', tables, handlers: routes, jobs, tasks }
