@@ -59,6 +59,10 @@ export const memberChanges = vocabulary({
   BACK: { zh: '回国', en: 'Came back' },
 })
 
+/** The dates of a member of which a roster may give only the month. */
+export const memberDates = ['bornOn', 'joinedOn', 'fullMemberOn', 'branchSince', 'lostContactSince'] as const
+export type MemberDate = (typeof memberDates)[number]
+
 /** What a list shows: never an identity number, a phone only masked. */
 export const MemberRow = z.object({
   id: Id,
@@ -73,6 +77,8 @@ export const MemberRow = z.object({
   contact: z.enum(contacts),
   mobility: z.enum(mobilities),
   joinedOn: Day.nullable(),
+  /** Those of this object's dates of which only the month is known; they hold the first day of it. Absent when there are none. */
+  monthOnlyDates: z.array(z.enum(memberDates)).optional(),
   phoneMasked: z.string(),
   seats: z.array(z.string()),
   /** Counts in the denominator of a vote today (rights table, domain.md §1.3.3). */
@@ -124,6 +130,8 @@ export const MemberInput = z.strictObject({
   fullMemberOn: Day.nullable(),
   /** 进入当前党支部日期; null: today for somebody new, otherwise as it is. */
   branchSince: Day.nullable().default(null),
+  /** Dates, given as the first of a month, of which only the month is known. Left out, a date that stays the same keeps its precision. */
+  monthOnlyDates: z.array(z.enum(memberDates)).max(memberDates.length).optional(),
   work: text(80),
   phone: z
     .string()

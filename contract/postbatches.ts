@@ -45,7 +45,7 @@ export const PostProposal = z.object({
   name: z.string(),
   phoneMasked: z.string(),
   /** Name and number are those of a member's record; otherwise nothing proves the name. */
-  isMember: z.boolean(),
+  isVerified: z.boolean(),
   organisationName: z.string(),
   role: z.enum(roleNames),
   roleName: Sentence,
@@ -119,5 +119,6 @@ export const auditNames: Record<string, Words> = {
   'identity.postBatch.submitted': { zh: '提交批量授岗', en: 'Submitted a post batch' },
   'identity.postBatch.approved': { zh: '审批通过批量授岗', en: 'Approved a post batch' },
   'identity.postBatch.rejected': { zh: '驳回批量授岗', en: 'Rejected a post batch' },
+  'members.member.removed': { zh: '撤销导入，删除党员信息', en: 'Removed a member by undoing an import' },
   'identity.postBatch.withdrawn': { zh: '撤销批量授岗', en: 'Withdrew proposed posts' },
 }

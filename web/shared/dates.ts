@@ -43,6 +43,16 @@ export const showDay = (day: string, language: Language): string =>
     new Date(day.length === 10 ? `${day}T00:00:00+08:00` : day),
   )
 
+/** 1985年3月 for a member's date of which only the month is known; otherwise undefined. */
+export function showMonthOnly<Field extends string>(
+  member: Record<Field, string | null> & { monthOnlyDates?: readonly string[] | undefined },
+  field: Field,
+  language: Language,
+): string | undefined {
+  if (member.monthOnlyDates?.includes(field) !== true) return undefined
+  return format(language, 'monthOnly', { year: 'numeric', month: 'long' }).format(new Date(`${member[field]}T00:00:00+08:00`))
+}
+
 /** Until when something waits: the day, and the time of it where minutes were given. @param time `14:05` */
 export const showUntil = (day: string, time: string | undefined, language: Language): string =>
   [showDay(day, language), time].filter(Boolean).join(' ')

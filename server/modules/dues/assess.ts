@@ -2,6 +2,7 @@
 import type { z } from 'zod'
 import type { DuesBook, putAssessments } from '#contract/dues'
 import type { BodyOf } from '#contract/operation'
+import { findGoLiveDay } from '#organisations'
 import { accountsOf, type Context, DomainError, hashOf, idOf, insert, type Node, notify, type Secrets, sql, wrong } from '#platform'
 import { declaredAmiss, duesCategories, fixedDues, monthlyDues, monthsInWords, type When } from '#rules'
 import { type Account, refuseAhead, type Secret, secretOf, takeAccounts, thisMonth, whenAt } from './accounts.ts'
@@ -23,13 +24,16 @@ export async function proposalsFor(ctx: Context, secrets: Secrets, branch: Node,
   const [now, when] = [thisMonth(ctx), whenAt(ctx, branch)]
   const { isRural } = await ctx.get(sql<{ isRural: boolean }>`
     select sector = 'RURAL' as is_rural from organisations.organisation where id = ${branch.id}`)
+  const goLiveMonth = (await findGoLiveDay(ctx))?.slice(0, 7) ?? ''
   const latest = accounts.map(({ assessed }) => assessed.slice(-1).map((each) => secretOf(secrets, each))[0])
   const usual = latest.find((each) => each?.category === 'FARMER')?.fen ?? fixedDues(when).least
   return accounts.map((account, n) => {
     const last = latest[n]
     if (isAssessed(account, now)) return null
     if (last !== undefined) return { category: last.category, fen: last.fen, from: januaryOf(now) }
-    const from = account.probationary ? earliestOf(account, when) : now
+    const earliest = earliestOf(account, when)
+    // Dues of the months before go-live were collected on paper.
+    const from = account.probationary && goLiveMonth < now ? (earliest > goLiveMonth ? earliest : goLiveMonth) : now
     return isRural ? { category: 'FARMER', fen: usual, from } : { category: null, fen: null, from }
   })
 }

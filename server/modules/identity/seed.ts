@@ -6,6 +6,7 @@ import { findPlaces } from '#agencies'
 import { demoId, findNode, listNodes, seatsOf } from '#organisations'
 import type { Role } from '#contract/roles'
 import { type Context, insert, Scope, type Services } from '#platform'
+import { seedBatch } from './batches/seed.ts'
 import { ofHighways, storyTellers, told } from './demo.ts'
 
 const borderTown = demoId('committee', '532530102000')
@@ -20,6 +21,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   for (const { name, phone, post } of told)
     if (post.endsWith('居民')) await services.identity.openAccount(ctx, { name, phone, subjectId: null })
   await welcomeGuests(ctx, services)
+  await seedBatch(ctx, services)
   const borderVillage = await findNode(ctx, demoId('branch', '隔界村'))
   if (borderVillage !== undefined) await askConfirmers(ctx, [borderVillage])
   const offered = told.flatMap(({ office, ...person }) =>

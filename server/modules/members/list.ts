@@ -35,12 +35,12 @@ function source(node: Node, asOf: string | undefined): RawBuilder<unknown> {
   }
   return sql`(
     select m.id, m.county, a.organisation_id, a.group_id, m.name, m.plain, m.pinyin, m.initials, m.gender, m.stage, m.membership, m.contact, m.mobility,
-      m.joined_on, m.phone_masked, m.rights_suspended_until
+      m.joined_on, m.month_only, m.phone_masked, m.rights_suspended_until
     from members.tally t join members.affiliation a on a.county = t.county and a.organisation_id = t.organisation_id
     join members.member m on m.county = a.county and m.id = a.member_id
     where ${scope.covers(sql`t.path`)} and a.valid_from <= ${asOf} and (a.valid_to is null or a.valid_to > ${asOf}) and ${isInside} is true
     union all select id, county, organisation_id, group_id, name, plain collate "C", pinyin collate "C", initials collate "C", gender, stage, membership,
-      'IN_CONTACT', 'RESIDENT', joined_on, '', null from members.gone(${node.path}, ${asOf})) m`
+      'IN_CONTACT', 'RESIDENT', joined_on, '{}', '', null from members.gone(${node.path}, ${asOf})) m`
 }
 
 /** Does it stand on the third level of the tree, as counties do? */

@@ -5,13 +5,14 @@ import { nameOf, rolesOf } from '#organisations'
 import { type Context, sql } from '#platform'
 import { dayOf } from '#rules'
 import { lastElsewhere } from './affiliation.ts'
+import { listMonthOnly, type MonthOnly } from './monthOnly.ts'
 import { countsInVote } from './rights.ts'
 
-export type Stored = Omit<z.output<typeof Member>, 'counts'>
-export type StoredRow = Omit<z.output<typeof MemberRow>, 'counts'> & Pick<Stored, 'rightsSuspendedUntil'>
+export type Stored = Omit<z.output<typeof Member>, 'counts' | 'monthOnlyDates'> & { monthOnly: MonthOnly }
+export type StoredRow = Omit<z.output<typeof MemberRow>, 'counts' | 'monthOnlyDates'> & Pick<Stored, 'rightsSuspendedUntil' | 'monthOnly'>
 
 export const rowColumns = sql`m.id, m.county, m.organisation_id, m.group_id, m.name, m.gender, m.stage, m.membership,
-  m.contact, m.mobility, m.joined_on, m.phone_masked, m.rights_suspended_until,
+  m.contact, m.mobility, m.joined_on, m.month_only, m.phone_masked, m.rights_suspended_until,
   ${nameOf(sql`m.organisation_id`)} as "organisationName", ${rolesOf(sql`m.organisation_id`, sql`m.id`)} as seats`
 
 /** Of whoever else has the number only those are told whom the reader may see: row-level security keeps the rest of `members.member` away. */
@@ -28,11 +29,19 @@ export const allColumns = sql`${rowColumns}, m.ethnicity, m.born_on, m.education
     and a.valid_from >= ${lastElsewhere(sql`m.county`, sql`m.id`, sql`m.organisation_id`)}
     and exists (select from members.affiliation o where o.county = m.county and o.member_id = m.id and o.valid_to is null)) as "branchSince"`
 
+function withPrecision<Row extends StoredRow>({ monthOnly, ...row }: Row) {
+  const monthOnlyDates = listMonthOnly(row, monthOnly)
+  return { ...row, ...(monthOnlyDates.length > 0 && { monthOnlyDates }) }
+}
+
 /** Adds whether the member counts in a vote today. */
-export const present = (ctx: Context, row: Stored): z.output<typeof Member> => ({ ...row, counts: countsInVote(row, dayOf(ctx.now)) })
+export const present = (ctx: Context, row: Stored): z.output<typeof Member> => ({
+  ...withPrecision(row),
+  counts: countsInVote(row, dayOf(ctx.now)),
+})
 
 /** A list row keeps only what a list shows. */
 export function presentRow(ctx: Context, row: StoredRow): z.output<typeof MemberRow> {
-  const { rightsSuspendedUntil, ...shown } = row
+  const { rightsSuspendedUntil, ...shown } = withPrecision(row)
   return { ...shown, counts: countsInVote({ ...shown, rightsSuspendedUntil }, dayOf(ctx.now)) }
 }

@@ -1,5 +1,5 @@
 /** Counts per branch, kept in the transaction of each change. */
-import { type Context, sql } from '#platform'
+import { type Context, put, sql } from '#platform'
 
 /** SQL: is this row of members.member in the denominator of a vote today? As `rightsOf` says (domain: rights table). */
 export const isCounted = sql`stage = 'FULL' and membership = 'NORMAL' and (rights_suspended_until is null or rights_suspended_until < platform.today())`
@@ -23,4 +23,20 @@ export async function recount(ctx: Context, county: string, organisationId: stri
     ctx.query(sql`
       update members.tally set (all_members, full_members, floating) = (select ${tallied} from members.member where ${one}) where ${one}`),
   ])
+}
+
+/** `recount` for the branches of many members, in two statements. */
+export async function recountBranches(
+  ctx: Context,
+  members: readonly { county: string; organisationId: string; path: string }[],
+): Promise<void> {
+  if (members.length === 0) return
+  const unique = new Map(members.map(({ county, organisationId, path }) => [organisationId, { county, organisationId, path }]))
+  const ids = [...unique.keys()].toSorted()
+  const branches = ids.flatMap((id) => unique.get(id) ?? [])
+  await ctx.query(put('members.tally', ['county', 'organisationId'], branches))
+  await ctx.query(sql`
+    update members.tally t set (all_members, full_members, floating) = (
+      select ${tallied} from members.member m where m.county = t.county and m.organisation_id = t.organisation_id)
+    where t.county = any(${[...new Set(branches.map(({ county }) => county))]}::text[]) and t.organisation_id = any(${ids}::uuid[])`)
 }

@@ -24,6 +24,7 @@ import { belongs, isHereSince } from './affiliation.ts'
 import { correct } from './correct.ts'
 import { checkDates } from './dates.ts'
 import { noteChange } from './ledger.ts'
+import { listMonthOnly, type MonthOnly, toMonthOnly } from './monthOnly.ts'
 import { checkedIdentity, sealPersonal } from './personal.ts'
 import {
   agreeOnPerson,
@@ -64,9 +65,10 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
       contentHash: Buffer
       phoneHash: Buffer | null
       identityHash: Buffer
+      monthOnly: MonthOnly
     } & OnRecord
   >`
-    select ${onRecord}, version, organisation_id, content_hash, phone_hash, identity_hash from members.member
+    select ${onRecord}, version, organisation_id, content_hash, phone_hash, identity_hash, month_only from members.member
     where county = ${branch.county} and id = ${memberId} for update`)
   // Sent again after the member has gone to another branch, it was done all the same.
   if (before?.contentHash.equals(contentHash) === true) return
@@ -92,10 +94,12 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
       if (moving !== undefined || opensSeat) await agreeOnPhone(ctx, services, branch, memberId, before, input, person)
     }
   }
-  const { identityNumber: _number, phone: _phone, branchSince: since, ...columns } = content
+  const { identityNumber: _number, phone: _phone, branchSince: since, monthOnlyDates, ...columns } = content
+  const dates = { ...columns, branchSince: since ?? before?.monthOnly.branchSince ?? null }
+  const monthOnly = toMonthOnly(dates, monthOnlyDates ?? listMonthOnly(dates, before?.monthOnly ?? {}))
   const isWayIn = before !== undefined && isOtherPhone && person.accounts.length === 0
   const chosenBy = moving === undefined ? isWayIn && { phoneBy: ctx.account.id } : { phoneBy: null }
-  const member = { ...columns, ...spellPerson(input.name), ...sealed, formerSealed: null, ...chosenBy, contentHash }
+  const member = { ...columns, monthOnly, ...spellPerson(input.name), ...sealed, formerSealed: null, ...chosenBy, contentHash }
   const { county, id: nodeId, path } = branch
   await ctx.query(save('members.member', before, { county, id: memberId }, member, { organisationId: nodeId, path }))
   if (moving !== undefined && input.phone) await moveAccount(ctx, services, moving, input.phone)

@@ -1,5 +1,6 @@
-import { genders, signIns } from '#contract/members'
-import { useT } from '../../shared/i18n.ts'
+import { genders, type MemberDate, signIns } from '#contract/members'
+import { showMonthOnly } from '../../shared/dates.ts'
+import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
 import { useMay } from '../frame/may.ts'
 import { Facts } from '../list/Facts.tsx'
@@ -19,6 +20,8 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
   // How somebody is reached does not cross.
   const isWhole = useSession().me.zone !== 'intranet'
   const words = useCodeWords()
+  const language = useLanguage()
+  const date = (field: MemberDate) => showMonthOnly(member, field, language) ?? member[field]
   return (
     <div className="stack">
       <p className="member-name">
@@ -36,7 +39,7 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
         {member.stage !== 'FORMER' && (
           <>
             <Mark tone={member.contact === 'IN_CONTACT' ? 'ok' : 'late'}>
-              {t(`console.contactSentence.${member.contact}`, { since: member.lostContactSince ?? '—' })}
+              {t(`console.contactSentence.${member.contact}`, { since: date('lostContactSince') ?? '—' })}
             </Mark>
             <Mark tone={member.mobility === 'RESIDENT' ? 'ok' : 'accent'}>
               {t(`console.mobilitySentence.${member.mobility}`, { destination: member.flowDestination || '—' })}
@@ -50,11 +53,11 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
         facts={[
           [t('console.member.gender'), t(genders.words[member.gender])],
           [t('console.member.ethnicity'), words.ethnicity(member.ethnicity)],
-          [t('console.member.bornOn'), member.bornOn],
+          [t('console.member.bornOn'), date('bornOn')],
           [t('console.member.education'), words.education(member.education)],
-          [t('console.member.joinedOn'), member.joinedOn],
-          [t('console.member.fullMemberOn'), member.fullMemberOn],
-          [t('console.member.branchSince'), member.branchSince],
+          [t('console.member.joinedOn'), date('joinedOn')],
+          [t('console.member.fullMemberOn'), date('fullMemberOn')],
+          [t('console.member.branchSince'), date('branchSince')],
           isWhole && [t('console.member.work'), member.work],
           [t('console.member.identity'), member.identityMasked],
           isWhole && [t('console.member.phone'), member.phoneMasked],

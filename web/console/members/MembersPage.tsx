@@ -7,6 +7,7 @@ import { useSession } from '../../shared/session.tsx'
 import { Empty } from '../../shared/states.tsx'
 import { newIdFor } from '../field/draft.ts'
 import { useMay } from '../frame/may.ts'
+import { ImportButton } from '../imports/ImportButton.tsx'
 import { useFilters } from '../list/filters.tsx'
 import { ListPage } from '../list/ListPage.tsx'
 import { useMemberColumns } from './columns.tsx'
@@ -64,6 +65,7 @@ function Members({ organisation }: { organisation: Organisation }) {
       renderActs={(open) => (
         <>
           {me.zone !== 'intranet' && <ExactFind onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
+          {organisation.dissolvedOn === null && <ImportButton kind="roster" organisationId={organisation.id} />}
           {writes && <Button onClick={() => open('groups', '1')}>{t('shared.groups.title')}</Button>}
         </>
       )}

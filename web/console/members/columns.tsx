@@ -1,6 +1,7 @@
 import type { z } from 'zod'
 import { contacts, genders, type MemberRow, memberships, mobilities, stages } from '#contract/members'
-import { useT } from '../../shared/i18n.ts'
+import { showMonthOnly } from '../../shared/dates.ts'
+import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Mark, type Tone } from '../list/Mark.tsx'
 import type { Column } from '../list/Rows.tsx'
@@ -19,6 +20,7 @@ export const stageTones: Record<Row['stage'], Tone> = {
 /** Columns of the list; the branch is named only when more than one is shown. */
 export function useMemberColumns({ children }: { children: number }): Column<Row>[] {
   const t = useT()
+  const language = useLanguage()
   const { me } = useSession()
   const columns: (Column<Row> | false)[] = [
     {
@@ -74,7 +76,11 @@ export function useMemberColumns({ children }: { children: number }): Column<Row
         row.membership === 'NORMAL' ? t(memberships.words.NORMAL) : <Mark tone="wait">{t(memberships.words[row.membership])}</Mark>,
       spare: true,
     },
-    { key: 'joinedOn', title: t('console.member.joinedOn'), cell: (row) => row.joinedOn ?? '—' },
+    {
+      key: 'joinedOn',
+      title: t('console.member.joinedOn'),
+      cell: (row) => showMonthOnly(row, 'joinedOn', language) ?? row.joinedOn ?? '—',
+    },
     me.zone !== 'intranet' && { key: 'phone', title: t('console.member.phone'), cell: (row) => row.phoneMasked || '—', spare: true },
     children > 0 && { key: 'branch', title: t('console.member.branch'), cell: (row) => row.organisationName, spare: true },
   ]

@@ -1,6 +1,7 @@
-import { contacts, genders, memberships, mobilities, stages, standingItems } from '#contract/members'
+import { contacts, genders, type MemberDate, memberships, mobilities, stages, standingItems } from '#contract/members'
 import { listChildOrganisations } from '#contract/organisations'
-import { useT } from '../../shared/i18n.ts'
+import { showMonthOnly } from '../../shared/dates.ts'
+import { useLanguage, useT } from '../../shared/i18n.ts'
 import type { Named, Question, Questions } from '../../shared/questions.ts'
 import { useOperation } from '../../shared/query.ts'
 import type { Draft } from '../field/draft.ts'
@@ -26,7 +27,11 @@ export function useMemberQuestions(
     longest,
     wide,
   })
-  const day = (name: keyof Input): Question<Input> => ({ type: 'day', label: t(`console.member.${name}`) })
+  const language = useLanguage()
+  function day(name: MemberDate): Question<Input> {
+    const month = onRecord !== null && input[name] === onRecord[name] ? showMonthOnly(onRecord, name, language) : undefined
+    return { type: 'day', label: t(`console.member.${name}`), ...(month !== undefined && { hint: t('memberDates.monthOnly', { month }) }) }
+  }
   const choice = (name: keyof Input, named: Named): Question<Input> => ({ type: 'one of', label: t(`console.member.${name}`), ...named })
   return [
     {

@@ -1,5 +1,9 @@
 import { educations, ethnicities } from '#contract/codes'
-import { useT } from '../../shared/i18n.ts'
+import { addWords, useT } from '../../shared/i18n.ts'
+import en from '../../shared/i18n/en/memberDates.json'
+import zh from '../../shared/i18n/zh/memberDates.json'
+
+addWords({ memberDates: zh }, { memberDates: en })
 
 /** The words for the codes; an unknown code is shown as it is. */
 export function useCodeWords() {

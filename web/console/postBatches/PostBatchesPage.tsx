@@ -1,1 +1,70 @@
-export const PostBatchesPage = () => null
+/** 批量授岗: the batches in scope, or the one that the address names. */
+import { listPostBatches, postBatchStates } from '#contract/postbatches'
+import { showMoment } from '../../shared/dates.ts'
+import { useLanguage, useT } from '../../shared/i18n.ts'
+import { usePages } from '../../shared/query.ts'
+import { useSession } from '../../shared/session.tsx'
+import { useAddress } from '../frame/address.ts'
+import { ImportButton } from '../imports/ImportButton.tsx'
+import { useFilters } from '../list/filters.tsx'
+import { Listing } from '../list/Listing.tsx'
+import { Tools } from '../list/ListPage.tsx'
+import { Mark } from '../list/Mark.tsx'
+import { BatchDetail } from './BatchDetail.tsx'
+import { stateTones } from './words.ts'
+
+export function PostBatchesPage() {
+  const batchId = useAddress().get('batch')
+  return batchId === undefined ? <BatchList /> : <BatchDetail key={batchId} batchId={batchId} />
+}
+
+function BatchList() {
+  const t = useT()
+  const language = useLanguage()
+  const address = useAddress()
+  const { post } = useSession()
+  const filters = useFilters({
+    q: { type: 'text', label: t('postBatches.searchBatches') },
+    state: { type: 'one of', label: t('postBatches.state'), none: t('postBatches.anyState'), options: postBatchStates },
+  })
+  const batches = usePages(listPostBatches, { query: { ...filters.chosen, limit: 50 } })
+  const open = (batch: string) => address.set({ batch, q: undefined, state: undefined })
+  return (
+    <div className="stack">
+      <Tools asked={batches} filters={filters} acts={<ImportButton kind="posts" organisationId={post?.organisationId ?? ''} />} />
+      <Listing
+        label={t('postBatches.batches')}
+        asked={batches}
+        empty={t(filters.narrowed ? 'postBatches.noneFound' : 'postBatches.empty')}
+        idOf={(batch) => batch.id}
+        onOpen={(batch) => open(batch.id)}
+        columns={[
+          { key: 'title', title: t('postBatches.title'), cell: (batch) => <b>{batch.title}</b> },
+          { key: 'organisation', title: t('postBatches.organisation'), cell: (batch) => batch.organisationName },
+          {
+            key: 'count',
+            title: t('postBatches.count'),
+            number: true,
+            cell: (batch) => batch.counts.reduce((sum, { count }) => sum + count, 0),
+          },
+          { key: 'proposer', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
+          { key: 'at', title: t('postBatches.createdAt'), spare: true, cell: (batch) => showMoment(batch.createdAt, language) },
+          {
+            key: 'state',
+            title: t('postBatches.state'),
+            cell: (batch) => <Mark tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</Mark>,
+          },
+          {
+            key: 'action',
+            title: t('postBatches.action'),
+            cell: (batch) => (
+              <button type="button" className="link" onClick={() => open(batch.id)}>
+                {t(batch.mayDecide ? 'postBatches.review' : 'postBatches.view')}
+              </button>
+            ),
+          },
+        ]}
+      />
+    </div>
+  )
+}

@@ -5,6 +5,7 @@ import { useT } from '../../shared/i18n.ts'
 import { usePages } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { useAddress } from '../frame/address.ts'
+import { ImportButton } from '../imports/ImportButton.tsx'
 import { usePostColumns } from './columns.tsx'
 import { GrantForm } from './GrantForm.tsx'
 import { PlaceField } from './PlaceField.tsx'
@@ -28,6 +29,7 @@ export function AtPlace() {
       empty={t('console.posts.empty', { name: place.name })}
       columns={columns}
       idOf={(row) => row.id}
+      renderActs={() => <ImportButton kind="posts" organisationId={organisationId} />}
       adds={{ words: t('console.posts.grant'), newId, disabled: asked.data === undefined }}
       beside={{
         post(id, open) {

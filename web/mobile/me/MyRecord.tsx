@@ -1,6 +1,6 @@
 /** My own member record as the branch holds it; identity number and phone masked here too. */
 import { getMyMember, mobilities, stages } from '#contract/members'
-import { showDay } from '../../shared/dates.ts'
+import { showDay, showMonthOnly } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../shared/states.tsx'
@@ -26,8 +26,8 @@ export function MyRecord() {
                 [t('mobile.member.branch'), member.organisationName],
                 [t('mobile.member.stage'), t(stages.words[member.stage])],
                 [t('mobile.member.seats'), member.seats.join('、')],
-                [t('mobile.member.joinedOn'), day(member.joinedOn)],
-                [t('mobile.member.fullOn'), day(member.fullMemberOn)],
+                [t('mobile.member.joinedOn'), showMonthOnly(member, 'joinedOn', language) ?? day(member.joinedOn)],
+                [t('mobile.member.fullOn'), showMonthOnly(member, 'fullMemberOn', language) ?? day(member.fullMemberOn)],
                 [t('mobile.member.counts'), t(member.counts ? 'mobile.member.countsYes' : 'mobile.member.countsNo')],
                 [t('mobile.member.mobility'), t(mobilities.words[member.mobility])],
                 [t('mobile.member.flow'), member.flowDestination],
@@ -39,7 +39,7 @@ export function MyRecord() {
               rows={[
                 [t('mobile.member.identity'), member.identityMasked],
                 [t('mobile.member.phone'), member.phoneMasked],
-                [t('mobile.member.bornOn'), day(member.bornOn)],
+                [t('mobile.member.bornOn'), showMonthOnly(member, 'bornOn', language) ?? day(member.bornOn)],
                 [t('mobile.member.work'), member.work],
                 [t('mobile.member.address'), member.address],
               ]}

@@ -65,7 +65,9 @@ export async function addPostProposals(
     if (id === null) return []
     position += 1
     const sealed = { phoneSealed: secrets.seal(phone), phoneHash: secrets.lookup('phone', phone) }
-    return { id, batchId: batch.id, position, nodeId: node.id, role, name, ...sealed, memberId: checked[index]?.member?.id ?? null }
+    const member = checked[index]?.member
+    const link = { memberId: member?.id ?? null, isVerified: member?.name === name && member.phone === phone }
+    return { id, batchId: batch.id, position, nodeId: node.id, role, name, ...sealed, ...link }
   })
   await ctx.query(insert('identity.post_proposal', rows))
   return results

@@ -57,9 +57,9 @@ export async function listProposals(
   const stored = await ctx.get(sql<{ nodeId: string; proposerId: string }>`
     select node_id, proposer_id from identity.post_batch where id = ${batchId}`)
   const batchNode = await getBatchNode(ctx, stored)
-  type Row = Pick<Proposal, 'id' | 'name' | 'role' | 'state' | 'problem'>
+  type Row = Pick<Proposal, 'id' | 'name' | 'role' | 'state' | 'problem' | 'isVerified'>
   const rows = await ctx.query(sql<Row & { position: number; nodeId: string; memberId: string | null; phoneSealed: Buffer }>`
-    select p.id, p.position, p.name, p.role, p.state, p.problem, p.node_id, p.member_id, p.phone_sealed from identity.post_proposal p
+    select p.id, p.position, p.name, p.role, p.state, p.problem, p.node_id, p.member_id, p.is_verified, p.phone_sealed from identity.post_proposal p
     where p.batch_id = ${batchId} and p.position > ${Number(cursor)} and ${state === undefined ? sql`true` : sql`p.state = ${state}`}
       and ${q === undefined ? sql`true` : sql`strpos(concat_ws(' ', p.name, ${nodeName('p')}), ${q}) > 0`}
     order by p.position limit ${limit + 1}`)
@@ -78,7 +78,6 @@ export async function listProposals(
       return {
         ...row,
         phoneMasked: maskPhone(phone),
-        isMember: memberId !== null,
         organisationName: node?.name ?? '',
         roleName: roleNameAt(row.role, node ?? batchNode),
         isOwn: namesCaller(ctx, { isCallersAccount: phone === ownPhone, name: row.name, memberId }),

@@ -26,6 +26,7 @@ create table identity.post_proposal (
   phone_sealed bytea not null,
   phone_hash bytea not null,
   member_id uuid,
+  is_verified boolean not null,
   state text not null default 'PENDING',
   problem jsonb,
   account_id uuid,
@@ -38,6 +39,7 @@ create index post_proposal_sms on identity.post_proposal (account_id) where sms_
 comment on table identity.post_proposal is 'One proposed post of a batch, with its result.';
 comment on column identity.post_proposal.id is 'Also the id of the post in platform.post once it is granted.';
 comment on column identity.post_proposal.position is 'Order within the batch, from 1.';
+comment on column identity.post_proposal.is_verified is 'Name and number were those of the member''s record when the post was proposed.';
 comment on column identity.post_proposal.problem is 'Why the post was not granted, {zh, en}.';
 comment on column identity.post_proposal.account_id is 'The holder, once the post is granted.';
 comment on column identity.post_proposal.created_account is 'The approval created the account, so undo may close it.';
