@@ -119,6 +119,7 @@ export const auditNames: Record<string, Words> = {
   'identity.postBatch.submitted': { zh: '提交批量授岗', en: 'Submitted a post batch' },
   'identity.postBatch.approved': { zh: '审批通过批量授岗', en: 'Approved a post batch' },
   'identity.postBatch.rejected': { zh: '驳回批量授岗', en: 'Rejected a post batch' },
+  'imports.setSeats': { zh: '按党员名册登记或撤销班子成员', en: 'Set committee seats from a roster' },
   'members.member.removed': { zh: '撤销导入，删除党员信息', en: 'Removed a member by undoing an import' },
   'identity.postBatch.withdrawn': { zh: '撤销批量授岗', en: 'Withdrew proposed posts' },
 }

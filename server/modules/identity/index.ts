@@ -19,6 +19,7 @@ export { addActs } from './acts.ts'
 export { type WatchedWish, watchedWishes } from './agreements.ts'
 export type { PostProposal, ProposalResult } from './batches/check.ts'
 export { addPostProposals, checkPostProposals, submitPostBatch } from './batches/propose.ts'
+export { roleNameAt } from './posts.ts'
 export { withdrawPostProposals } from './batches/withdraw.ts'
 
 export const identity: Module = {

@@ -4,7 +4,7 @@ import { decidePostBatch, listPostBatches, listPostProposals } from '#contract/p
 import { listPosts } from '#contract/posts'
 import type { Role } from '#contract/roles'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
-import { type Context, doPortion, inNameOf, sql, transact } from '#platform'
+import { type Context, doPortion, inNameOf, setClock, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { addPostProposals, checkPostProposals, type PostProposal, submitPostBatch, withdrawPostProposals } from '../index.ts'
 
@@ -146,7 +146,7 @@ test('a holder of two posts gets a notice for each and one text message', async 
     ctx.query(sql`select from platform.notification n join platform.account a on a.id = n.account_id where a.name = '卫一'`),
   )
   expect(notices).toHaveLength(2)
-  await app.passTime(new Date(`${addDays(dayOf(new Date()), 1)}T09:00:00+08:00`))
+  setClock(new Date(`${addDays(dayOf(new Date()), 1)}T09:00:00+08:00`))
   for (const job of app.house.jobs.filter(({ name }) => name === 'identity.sendPostMessages')) await doPortion(app.house.jobsPool, job)
   await expect
     .poll(() => app.messages.filter(({ phone }) => phone === '13900000051').map(({ text }) => text))

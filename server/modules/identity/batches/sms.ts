@@ -22,7 +22,9 @@ export const smsJob = ({ hierarchy, outgoing, secrets }: Services): Job => ({
       select distinct on (a.id) a.id as account_id, a.phone_sealed, sent.role, sent.node_id
       from sent join platform.account a on a.id = sent.account_id order by a.id, sent.position`)
     const nodes = await hierarchy.findAll(ctx, new Set(rows.map(({ nodeId }) => nodeId)))
-    for (const { phoneSealed, role, nodeId } of rows) {
+    // Without a provider the notice in the app is all; a message weeks later would only confuse.
+    const recipients = (await outgoing.canSend(ctx)) ? rows : []
+    for (const { phoneSealed, role, nodeId } of recipients) {
       const node = nodes.get(nodeId)
       if (node === undefined) continue
       const text = `【一公里】您已被授予${node.name}的${roleNameAt(role, node).zh}岗位，请用本手机号登录。`

@@ -4,7 +4,7 @@ import type { RowProblem } from '#contract/imports'
 import { type MemberDate, memberDates, MemberInput, standingItems } from '#contract/members'
 import { plainItems } from '#contract/national'
 import { seatsOf, superiorsOf } from '#organisations'
-import { type Context, DomainError, inLanguage, type Node, type Services } from '#platform'
+import { type Context, DomainError, inLanguage, type Node, type Sentence, type Services } from '#platform'
 import { checkIdentityNumber, dayOf, maskIdentity, maskPhone } from '#rules'
 import { checkDates } from '../dates.ts'
 import { plain } from '../list.ts'
@@ -36,7 +36,7 @@ export type Plan = { problems: RowProblem[] } & (
 const error = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'error', field, message: { zh, en } })
 const warning = (field: string | null, zh: string, en: string): RowProblem => ({ ...error(field, zh, en), severity: 'warning' })
 const failed = (...problems: RowProblem[]): Plan => ({ outcome: 'failed', problems })
-const fieldError = (field: string, message: string) => error(field, inLanguage(message, 'zh'), inLanguage(message, 'en'))
+const fieldError = (field: string, message: Sentence | string) => error(field, inLanguage(message, 'zh'), inLanguage(message, 'en'))
 
 const isMonth = (date: string | null | undefined): boolean => date?.length === 7
 const firstDay = (date: string): string => (isMonth(date) ? `${date}-01` : date)
@@ -180,10 +180,13 @@ async function listSeated(ctx: Context, members: readonly StoredMember[]): Promi
   return new Set((await seatsOf(ctx, [...ids])).map(({ memberId }) => memberId))
 }
 
-/** @param forUpdate lock what the plans rest on, because they are about to be carried out */
+/**
+ * @param node the import reaches the members at and below it
+ * @param forUpdate lock what the plans rest on, because they are about to be carried out */
 export async function planImport(
   ctx: Context,
   { secrets }: Services,
+  node: Node,
   entries: readonly RosterEntry[],
   forUpdate: boolean,
 ): Promise<Plan[]> {
@@ -213,6 +216,14 @@ export async function planImport(
     const number = stored?.identityNumber ?? entry.values.identityNumber
     if (seen.has(number)) return failed(error('identityNumber', '与前面的一行是同一个人。', 'The same person as in an earlier row.'))
     if (!number.includes('*')) seen.add(number)
+    if (stored !== undefined && !stored.path.startsWith(node.path))
+      return failed(
+        error(
+          'identityNumber',
+          `该身份证号已在${node.name}以外的党支部登记。请核对号码，或办理组织关系转接。`,
+          `This identity number is registered in a branch outside ${node.name}. Check it, or use a transfer.`,
+        ),
+      )
     if (stored !== undefined) return planChange(entry, stored, seated.has(stored.id), today)
     if (elsewhere === undefined)
       return failed(

@@ -1,5 +1,6 @@
 /** Takes back what a roster import did to members. */
 import type { Words } from '#contract/vocabulary'
+import { superiorPaths } from '#organisations'
 import { type Context, type Services, sql } from '#platform'
 import { recountBranches } from '../tallies.ts'
 import { type MemberUndo, record, stampOf, updateMembers } from './apply.ts'
@@ -40,13 +41,18 @@ export async function findUndoObstacles(ctx: Context, importId: string, rows: re
   const added = rows.filter(({ before }) => before === undefined).map(({ id }) => id)
   const counties = [...new Set([...members.values()].map(({ county }) => county))]
   const referenced = await ctx.query(sql<{ id: string }>`select id from members.referenced(${added}::uuid[], ${counties}::text[]) id`)
-  const used = new Set(referenced.map(({ id }) => id))
+  const above = [...new Set([...members.values()].flatMap(({ path }) => [...superiorPaths(path), path]))]
+  const inDocuments = await ctx.query(sql<{ id: string }>`
+    select seat ->> 'memberId' as id from organisations.organisation o
+    join organisations.term t on t.organisation_id = o.id cross join jsonb_array_elements(t.seats) seat
+    where o.path = any(${above}::text[]) and exists (select from organisations.change c where c.organisation_id = o.id and c.kind = 'TERM')`)
+  const used = new Set([...referenced, ...inDocuments].map(({ id }) => id))
   return rows.map(({ id, before }) => {
     const member = members.get(id)
     if (member === undefined) return reasons.gone
     if (member.stamp !== stampOf(importId, id) || (before === undefined && member.hasHistory)) return reasons.changed
     if (member.hasSignedIn && before?.hadAccount !== true) return reasons.account
-    return used.has(id) ? reasons.used : null
+    return before === undefined && used.has(id) ? reasons.used : null
   })
 }
 
