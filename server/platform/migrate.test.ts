@@ -7,6 +7,8 @@ import pg from 'pg'
 import { afterAll, expect, inject, test } from 'vitest'
 import { databaseUrl } from '#house'
 import { migrate, openPool, sql, transact } from '#platform'
+import { describeSchema, query } from '../test/upgrade/inspect.ts'
+import type { MigrationFolder } from './migrate.ts'
 
 const made: string[] = []
 const admin = async (statement: string) => {
@@ -31,6 +33,12 @@ async function folder(files: Record<string, string>) {
   for (const [name, text] of Object.entries(files)) await writeFile(join(path, name), text)
   return { name: 'extra', folder: path, tables: [] }
 }
+
+/** The folder with a table `extra.leave` whose `reason` is one of these values. */
+const declaring = (extra: MigrationFolder, reason: string[]): MigrationFolder => ({
+  ...extra,
+  tables: [{ table: 'extra.leave', placement: 'local', open: 'no persons', values: { reason } }],
+})
 
 test('are applied once and in order, however many processes start at once', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
@@ -72,7 +80,36 @@ test('that fail leave nothing of themselves and are named', async () => {
   const broken = await folder({ '001_a.sql': 'create schema extra; create table extra.log (n int); select 1 / 0' })
   await expect(migrate(url, [broken])).rejects.toThrow('extra/001_a.sql 失败')
   await writeFile(join(broken.folder, '001_a.sql'), 'create schema extra; create table extra.log (n int)')
-  expect(await migrate(url, [broken])).toEqual({ applied: ['extra/001_a.sql'] })
+  const { applied } = await migrate(url, [broken])
+  expect([applied[0], applied.at(-1)]).toEqual(['platform/001_platform.sql', 'extra/001_a.sql'])
+})
+
+test('are rolled back with the job queue when a step after them fails', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({ '001_a.sql': `create schema extra; create table extra.leave as select 'ILL' as reason` })
+  await expect(migrate(url, [declaring(extra, ['ILLNESS', 'OTHER'])])).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
+  expect(await describeSchema(url)).toEqual([])
+})
+
+test.each([
+  ['is outdated', ''],
+  ['was lost in a failed upgrade', 'alter table extra.leave drop constraint leave_reason_check'],
+])('may drop a declared check that %s', async (_state, damage) => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({
+    '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILL', 'OTHER'))); insert into extra.leave values ('ILL')`,
+  })
+  await migrate(url, [declaring(extra, ['ILL', 'OTHER'])])
+  await query(url, damage)
+  await writeFile(
+    join(extra.folder, '002_b.sql'),
+    `alter table extra.leave drop constraint leave_reason_check;
+     alter table extra.leave add constraint leave_reason_check check (reason in ('ILL', 'TRAVEL', 'OTHER'))`,
+  )
+  await writeFile(join(extra.folder, '003_c.sql'), `update extra.leave set reason = 'ILLNESS'`)
+  await migrate(url, [declaring(extra, ['ILLNESS', 'TRAVEL', 'OTHER'])])
+  expect(await query(url, 'select reason from extra.leave')).toEqual([{ reason: 'ILLNESS' }])
+  await expect(query(url, `insert into extra.leave values ('ILL')`)).rejects.toMatchObject({ constraint: 'leave_reason_check' })
 })
 
 test('leave no table open that does not say why', async () => {
@@ -101,8 +138,7 @@ test('keep the values of a column as its table declares them: a new one needs no
   const extra = await folder({
     '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILLNESS', 'OTHER')), note text)`,
   })
-  const withReasons = (...reason: string[]) =>
-    migrate(url, [{ ...extra, tables: [{ table: 'extra.leave', placement: 'local', open: 'no persons', values: { reason } }] }])
+  const withReasons = (...reason: string[]) => migrate(url, [declaring(extra, reason)])
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   const ask = (reason: string) => client.query('insert into extra.leave values ($1)', [reason])
@@ -111,7 +147,8 @@ test('keep the values of a column as its table declares them: a new one needs no
   await withReasons('ILLNESS', 'FARM_WORK', 'OTHER')
   await ask('FARM_WORK')
   await expect(withReasons('ILLNESS', 'OTHER')).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
-  // Told each time until it is mended: the check stands, and its rows were not all looked at.
+  // The refused start leaves the earlier check in place, and every further start is refused until the rows are corrected.
+  await ask('FARM_WORK')
   await expect(withReasons('ILLNESS', 'OTHER')).rejects.toThrow('extra.leave.reason')
   await client.query(`update extra.leave set reason = 'OTHER'`)
   await withReasons('ILLNESS', 'OTHER')
@@ -122,8 +159,7 @@ test('keep the values of a column as its table declares them: a new one needs no
 test('may give a value another name: what the table declared before does not stand in the way', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({ '001_a.sql': 'create schema extra; create table extra.leave (reason text)' })
-  const withReasons = (...reason: string[]) =>
-    migrate(url, [{ ...extra, tables: [{ table: 'extra.leave', placement: 'local', open: 'no persons', values: { reason } }] }])
+  const withReasons = (...reason: string[]) => migrate(url, [declaring(extra, reason)])
   await withReasons('ILL', 'OTHER')
   const client = new pg.Client({ connectionString: url })
   await client.connect()
