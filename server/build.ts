@@ -3,21 +3,25 @@ import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 
 const home = fileURLToPath(new URL('..', import.meta.url))
 const dists = { extranet: join(home, 'web', 'dist'), intranet: join(home, 'web', 'intranet', 'dist') }
-const sources = ['web', 'contract', 'pass', 'rules', 'package-lock.json']
+/** build.test.ts checks that these cover everything the pages import. */
+const inputFolders = ['web', 'contract', 'pass', 'procedures', 'rules']
+/** The `#` import names, the package versions, the compiler options and the compression below. */
+const inputFiles = ['package.json', 'package-lock.json', 'tsconfig.json', 'server/build.ts']
+const notInput = /^web\/(dist|intranet\/dist|e2e)\/|\.test\.tsx?$/
 const compressed = /\.(js|css|svg|json|webmanifest)$/
 
 /** The folder of the built pages, up to date. @throws Error with what the build said */
 export async function buildFaces(zone: keyof typeof dists = 'extranet'): Promise<string> {
   const dist = dists[zone]
   const stamp = join(dist, '.stamp')
-  const wanted = await fingerprint()
+  const wanted = await fingerprint(home)
   if (existsSync(stamp) && (await readFile(stamp, 'utf8')) === wanted) return dist
   await runVite(zone)
   await compress(dist)
@@ -25,22 +29,22 @@ export async function buildFaces(zone: keyof typeof dists = 'extranet'): Promise
   return dist
 }
 
-/** One hash over everything the pages are made of. */
-async function fingerprint(): Promise<string> {
+/** One hash over the names and contents of the build's inputs. @param root the project's folder */
+export async function fingerprint(root: string): Promise<string> {
   const hash = createHash('sha256')
-  for (const source of sources) {
-    for (const file of (await filesUnder(join(home, source))).sort()) hash.update(file).update(await readFile(file))
-  }
+  for (const path of await listInputs(root)) hash.update(`${path}\0`).update(await readFile(join(root, path)))
   return hash.digest('hex')
 }
 
-async function filesUnder(path: string): Promise<string[]> {
-  if (/\.(json|lock)$/.test(path)) return [path]
-  const entries = await readdir(path, { withFileTypes: true, recursive: true })
-  return entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .filter((file) => !Object.values(dists).some((dist) => file.startsWith(dist)) && !file.includes('e2e') && !/\.test\.tsx?$/.test(file))
+/** The files that the pages are built from: sorted paths below `root`, with `/` as separator. */
+export async function listInputs(root: string): Promise<string[]> {
+  const paths = [...inputFiles]
+  for (const folder of inputFolders) {
+    for (const entry of await readdir(join(root, folder), { withFileTypes: true, recursive: true })) {
+      if (entry.isFile()) paths.push(relative(root, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
+    }
+  }
+  return paths.filter((path) => !notInput.test(path)).sort()
 }
 
 /** In a process of its own, so that the server does not keep the builder's memory. */
