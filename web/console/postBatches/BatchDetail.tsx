@@ -40,6 +40,22 @@ function useProposalColumns(): Column<Proposal>[] {
   ]
 }
 
+function useExclusionColumn(excludedIds: string[], setExcludedIds: (ids: string[]) => void): Column<Proposal> {
+  const t = useT()
+  return {
+    key: 'exclude',
+    title: t('postBatches.exclude'),
+    cell: ({ id, name, state }) => (
+      <Checkbox
+        aria-label={t('postBatches.excludeOne', { name })}
+        disabled={state !== 'PENDING'}
+        checked={excludedIds.includes(id)}
+        onChange={({ target }) => setExcludedIds(target.checked ? [...excludedIds, id] : excludedIds.filter((other) => other !== id))}
+      />
+    ),
+  }
+}
+
 export function BatchDetail({ batchId }: { batchId: string }) {
   const t = useT()
   const language = useLanguage()
@@ -53,18 +69,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
   // Read apart from the rows, so that searching does not blank the page.
   const summary = useOperation(listPostProposals, { query: { batchId, limit: 1 } })
   const proposals = usePages(listPostProposals, { query: { ...filters.chosen, batchId, limit: 200 } })
-  const exclusion: Column<Proposal> = {
-    key: 'exclude',
-    title: t('postBatches.exclude'),
-    cell: ({ id, name, state }) => (
-      <Checkbox
-        aria-label={t('postBatches.excludeOne', { name })}
-        disabled={state !== 'PENDING'}
-        checked={excludedIds.includes(id)}
-        onChange={({ target }) => setExcludedIds((ids) => (target.checked ? [...ids, id] : ids.filter((other) => other !== id)))}
-      />
-    ),
-  }
+  const exclusion = useExclusionColumn(excludedIds, setExcludedIds)
   return (
     <div className="stack">
       <div>

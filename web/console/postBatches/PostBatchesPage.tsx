@@ -1,5 +1,6 @@
 /** 批量授岗: the batches in scope, or the one that the address names. */
-import { listPostBatches, postBatchStates } from '#contract/postbatches'
+import type { z } from 'zod'
+import { listPostBatches, type PostBatch, postBatchStates } from '#contract/postbatches'
 import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { usePages } from '../../shared/query.ts'
@@ -10,6 +11,7 @@ import { useFilters } from '../list/filters.tsx'
 import { Listing } from '../list/Listing.tsx'
 import { Tools } from '../list/ListPage.tsx'
 import { Mark } from '../list/Mark.tsx'
+import type { Column } from '../list/Rows.tsx'
 import { BatchDetail } from './BatchDetail.tsx'
 import { stateTones } from './words.ts'
 
@@ -18,9 +20,39 @@ export function PostBatchesPage() {
   return batchId === undefined ? <BatchList /> : <BatchDetail key={batchId} batchId={batchId} />
 }
 
-function BatchList() {
+function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeof PostBatch>>[] {
   const t = useT()
   const language = useLanguage()
+  return [
+    { key: 'title', title: t('postBatches.title'), cell: (batch) => <b>{batch.title}</b> },
+    { key: 'organisation', title: t('postBatches.organisation'), cell: (batch) => batch.organisationName },
+    {
+      key: 'count',
+      title: t('postBatches.count'),
+      number: true,
+      cell: (batch) => batch.counts.reduce((sum, { count }) => sum + count, 0),
+    },
+    { key: 'proposer', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
+    { key: 'at', title: t('postBatches.createdAt'), spare: true, cell: (batch) => showMoment(batch.createdAt, language) },
+    {
+      key: 'state',
+      title: t('postBatches.state'),
+      cell: (batch) => <Mark tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</Mark>,
+    },
+    {
+      key: 'action',
+      title: t('postBatches.action'),
+      cell: (batch) => (
+        <button type="button" className="link" onClick={() => open(batch.id)}>
+          {t(batch.mayDecide ? 'postBatches.review' : 'postBatches.view')}
+        </button>
+      ),
+    },
+  ]
+}
+
+function BatchList() {
+  const t = useT()
   const address = useAddress()
   const { post } = useSession()
   const filters = useFilters({
@@ -29,6 +61,7 @@ function BatchList() {
   })
   const batches = usePages(listPostBatches, { query: { ...filters.chosen, limit: 50 } })
   const open = (batch: string) => address.set({ batch, q: undefined, state: undefined })
+  const columns = useBatchColumns(open)
   return (
     <div className="stack">
       <Tools asked={batches} filters={filters} acts={<ImportButton kind="posts" organisationId={post?.organisationId ?? ''} />} />
@@ -38,32 +71,7 @@ function BatchList() {
         empty={t(filters.narrowed ? 'postBatches.noneFound' : 'postBatches.empty')}
         idOf={(batch) => batch.id}
         onOpen={(batch) => open(batch.id)}
-        columns={[
-          { key: 'title', title: t('postBatches.title'), cell: (batch) => <b>{batch.title}</b> },
-          { key: 'organisation', title: t('postBatches.organisation'), cell: (batch) => batch.organisationName },
-          {
-            key: 'count',
-            title: t('postBatches.count'),
-            number: true,
-            cell: (batch) => batch.counts.reduce((sum, { count }) => sum + count, 0),
-          },
-          { key: 'proposer', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
-          { key: 'at', title: t('postBatches.createdAt'), spare: true, cell: (batch) => showMoment(batch.createdAt, language) },
-          {
-            key: 'state',
-            title: t('postBatches.state'),
-            cell: (batch) => <Mark tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</Mark>,
-          },
-          {
-            key: 'action',
-            title: t('postBatches.action'),
-            cell: (batch) => (
-              <button type="button" className="link" onClick={() => open(batch.id)}>
-                {t(batch.mayDecide ? 'postBatches.review' : 'postBatches.view')}
-              </button>
-            ),
-          },
-        ]}
+        columns={columns}
       />
     </div>
   )
