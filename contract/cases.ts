@@ -78,6 +78,8 @@ export const Case = z.object({
       yours: z.boolean(),
     }),
   ),
+  /** Present while the office that is waited for has no staff: who stands in for it, or that no office does. */
+  notice: Sentence.optional(),
   /** While nobody is waited for: the last day on which it stands where it does. */
   until: Day.optional(),
   /** It only waits for a day that was agreed: then those alone who act on that day are named above. */

@@ -20,6 +20,8 @@ export {
   successorOf,
 } from './nodes.ts'
 export { areaOf, listAnswering, type Office, officesFor, sayOfAgencies } from './read.ts'
+export { assertServed, findCatalogueKeeper, findServedArea, findTopArea, getServedArea } from './servedArea.ts'
+export { findStandIn, isAgencyPath, isStaffed, receiverOf } from './staffing.ts'
 
 export const agencies: Module = {
   name: 'agencies',

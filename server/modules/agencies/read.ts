@@ -1,5 +1,6 @@
 /** Reading agencies, and finding who answers for a matter in a place. */
 import type { ReturnsOf } from '#contract/operation'
+import { areaLevels } from '#contract/areas'
 import type * as contract from '#contract/agencies'
 import { type Context, DomainError, type RawBuilder, relation, sql } from '#platform'
 
@@ -63,11 +64,12 @@ export interface Office {
 
 /**
  * Who answers for each of these in a place, in order; undefined where nobody does. The matter `GOVERNMENT` asks for the government of the place itself.
+ * The top agency answers for the levels above the served area, except where their head has to decide.
  */
 export async function officesFor(
   ctx: Context,
   area: string,
-  wanted: readonly { matter: string; level: string }[],
+  wanted: readonly { matter: string; level: string; head?: true }[],
 ): Promise<(Office | undefined)[]> {
   const rows = await ctx.query(sql<Office & { n: number }>`
     select w.n::int, g.id, g.path, g.name
@@ -76,8 +78,16 @@ export async function officesFor(
     join lateral (select g.id, g.path, g.name from agencies.charge c join agencies.agency d on d.id = c.agency_id
       join agencies.agency g on g.id = case when w.matter = 'GOVERNMENT' and d.kind = 'DEPARTMENT' then d.parent_id else d.id end
       where c.area_code = a.code and c.matter in (w.matter, 'ANY') order by c.matter = 'ANY' limit 1) g on true`)
-  return wanted.map((_, i) => {
-    const found = rows.find(({ n }) => n === i + 1)
+  const top =
+    rows.length === wanted.length
+      ? undefined
+      : await ctx.find(sql<Office & { level: string }>`
+        select g.id, g.path, g.name, a.level from agencies.agency g join areas.area a on a.code = g.area_code
+        where g.parent_id is null and g.area_code = any(select unnest(above || code) from areas.area where code = ${area}) order by a.code limit 1`)
+  const depthOf = (level: string) => (areaLevels as readonly string[]).indexOf(level)
+  return wanted.map(({ level, head }, i) => {
+    const isAboveTop = top !== undefined && head !== true && depthOf(level) < depthOf(top.level)
+    const found = rows.find(({ n }) => n === i + 1) ?? (isAboveTop ? top : undefined)
     return found === undefined ? undefined : { id: found.id, path: found.path, name: found.name }
   })
 }

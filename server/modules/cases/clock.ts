@@ -1,6 +1,6 @@
 /** What happens when time runs out: the machine takes its step, or whoever stands one level above gets the task. */
 import { randomUUID } from 'node:crypto'
-import { findPlaces, type Office } from '#agencies'
+import { findPlaces, findStandIn, type Office } from '#agencies'
 import type { OpenWork } from '#organisations'
 import { type Context, type Job, type RawBuilder, type Services, sql } from '#platform'
 import { clocksOf, dueHere, isOffice, machineStep, permissionOf, waitOf, waitsFor } from '#procedures'
@@ -168,8 +168,9 @@ async function aboveOf(ctx: Context, whole: Whole, name: string, steps: readonly
     order by length(path)`)
   if (defined.watchedBy !== undefined) {
     if (asked.some(({ raised }) => raised)) return undefined
-    const watcher = offices.get(defined.watchedBy)
-    if (watcher?.id !== offices.get(name)?.id) return watcher
+    const own = offices.get(defined.watchedBy)
+    const watcher = own && ((await findStandIn(ctx, own)) ?? own)
+    if (watcher?.id !== (asked[0]?.nodeId ?? offices.get(name)?.id)) return watcher
     if (defined.confided !== undefined) return undefined
   }
   if (organisationId !== null && !(isOffice(side) && 'whose' in side)) {

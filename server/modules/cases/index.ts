@@ -17,11 +17,12 @@ import { ofObjections, ofRequests } from './requests.ts'
 import { routes } from './routes.ts'
 import { remind } from './remind.ts'
 import { seed } from './seed.ts'
+import { moveStranded, staffingTasks } from './standIns.ts'
 import { tables } from './tables.ts'
 import { tasksOf } from './tasks.ts'
 import { tellOffices } from './tell.ts'
 
-export { openFrom, openWithPast, type Past } from './open.ts'
+export { decidedAbove, openFrom, openWithPast, type Past } from './open.ts'
 export { endsInCases, listedIn, openCasesOf, saidOfMembers } from './list.ts'
 export { alreadyIn, bringIn, type Closed, takeAway } from './broughtIn.ts'
 export { sealPacked } from './packed.ts'
@@ -41,6 +42,7 @@ export { refuse, refuseAmiss, refuseOwn } from './refuse.ts'
 export { drawNumber } from './numbers.ts'
 export { newKey, openAnswers, sealAnswers } from './answers.ts'
 export { committeeOf, transfersMembers } from './receivers.ts'
+export { agenciesWithStranded } from './standIns.ts'
 export { present } from './present.ts'
 export { asReadBy, isAccused, letLook, readAt, stopLooking, take } from './take.ts'
 export { type EntryRow, readShown, readWhole, type Whole } from './whole.ts'
@@ -50,7 +52,7 @@ export const cases: Module = {
   tables,
   handlers: routes,
   projections: [followClosings, tellOffices, tellFollowers, followingMoves('cases', ['cases.turn', ['cases.case', 'shown_below']])],
-  tasks: tasksOf,
+  tasks: async (ctx, keys) => [...(await tasksOf(ctx, keys)), ...(await staffingTasks(ctx))],
   provides() {
     provideOpenWork(openAt)
     for (const [name, finder] of Object.entries(ownFinders)) finders.set(name as Found, finder)
@@ -63,6 +65,7 @@ export const cases: Module = {
   jobs: (services) => [
     keepTime(services),
     keepMinutes(services),
+    moveStranded,
     watchCalendar,
     reckon(services),
     remind(services),

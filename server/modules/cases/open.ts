@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { openMyCase } from '#contract/cases'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, type Node, type Services, sql, wrong, inTurn } from '#platform'
-import { findPlaces } from '#agencies'
+import { assertServed, findPlaces, findServedArea } from '#agencies'
 import { memberOf, rosterOf } from '#members'
 import { keptIn } from '#persons'
 import {
@@ -74,6 +74,8 @@ export async function open(ctx: Context, services: Services, { opening, ...about
   const { organisation, at } = about
   const today = dayOf(ctx.now)
   refuseAmiss(defined, about.side, form, opening.answers, today)
+  if (belongsTo(defined) === 'place' && opening.areaCode !== undefined)
+    assertServed(await findServedArea(ctx), opening.areaCode, 'NO_OFFICE')
   if (at === null) refuseAwayFromCounter(form, opening.answers)
   if (organisation !== null && defined.local === true) await refuseUnlessLocal(ctx, organisation)
   if (organisation !== null) await refuseStrangers(ctx, organisation, form, opening.answers)
@@ -196,6 +198,15 @@ export async function openFrom(
   return begin(ctx, services, { id, side: first?.side ?? '', applicantId, at, organisation: null, defined, areaCode, secret, rows })
 }
 
+/** The refusal of a matter that is decided at a level above the served area. */
+export const decidedAbove = (): DomainError =>
+  wrong(
+    'NO_OFFICE',
+    'body.procedure',
+    '该事项由上级部门审批，本平台暂不受理。请到上级政务服务大厅办理，或拨打12345咨询。',
+    'This is decided at a level above the area that the platform serves. Apply at the service hall of that level, or call 12345.',
+  )
+
 interface Beginning extends New {
   defined: Whole['defined']
   areaCode: string | undefined
@@ -221,11 +232,12 @@ async function begin(
     officesOf(ctx, defined, { areaCode, organisationId }, answers),
     leased ?? drawNumber(ctx, county, openedOn),
   ])
-  if (
-    Object.entries(defined.sides).some(
-      ([name, office]) => isOffice(office) && !('whose' in office || 'ifAny' in office) && !offices.has(name),
-    )
-  ) {
+  const missing = Object.entries(defined.sides).flatMap(([name, office]) =>
+    isOffice(office) && !('whose' in office || 'ifAny' in office) && !offices.has(name) ? [office] : [],
+  )
+  if (offices.size > 0 && missing.some((office) => 'level' in office && ['PREFECTURE', 'PROVINCE'].includes(office.level)))
+    throw decidedAbove()
+  if (missing.length > 0) {
     const zh = '这个地方还没有办这件事的单位。请选到您所在的乡镇或村。'
     throw wrong('NO_OFFICE', 'body.areaCode', zh, 'No office does this there. Choose your township or village.')
   }

@@ -1,6 +1,6 @@
 /** A case as its readers see it: the applicant all of it, an office what it needs, with personal numbers masked. */
 import type { z } from 'zod'
-import { findPlaces } from '#agencies'
+import { findPlaces, isStaffed } from '#agencies'
 import type { Case } from '#contract/cases'
 import { type Context, type Sentence, sql } from '#platform'
 import {
@@ -97,14 +97,35 @@ export function toldTo(whole: Whole, reader: Reader): Answers[] {
   })
 }
 
+/** Explains why the case is not with its usual office, or does not move. */
+function staffingNotice(
+  turns: readonly { side: string; nodeId: string; standsInFor: string | null; unstaffed: boolean }[],
+  names: ReadonlyMap<string, string>,
+): { notice?: Sentence } {
+  const stranded = turns.find(({ side }) => turns.every((turn) => turn.side !== side || turn.unstaffed))
+  if (stranded !== undefined) {
+    const name = names.get(stranded.nodeId)
+    const zh = `${name}暂无可办理的工作人员，已提醒管理员安排。办件已保存，无需重新提交。`
+    return {
+      notice: { zh, en: `${name} has no staff for this yet, and the administrators have been told. There is no need to apply again.` },
+    }
+  }
+  const moved = turns.find(({ standsInFor }) => standsInFor !== null)
+  if (moved === undefined) return {}
+  const [own = '', standIn] = [names.get(moved.standsInFor ?? ''), names.get(moved.nodeId)]
+  return { notice: { zh: `本环节由${standIn}代${own}办理。`, en: `${standIn} handles this step on behalf of ${own}.` } }
+}
+
 export async function present(ctx: Context, whole: Whole, reader: Reader): Promise<z.output<typeof Case>> {
   const { defined, life, rows, offices, id, county, number } = whole
   const state = defined.states[stateOf(life)]
   const today = dayOf(ctx.now)
   const names = new Map([...offices.values()].map((office) => [office.id, office.name]))
   const [turns, alike] = await Promise.all([
-    ctx.query(sql<{ side: string; nodeId: string }>`
-      select side, node_id from cases.turn
+    ctx.query(sql<{ side: string; nodeId: string; standsInFor: string | null; unstaffed: boolean }>`
+      select side, node_id, stands_in_for,
+        exists (select from agencies.agency g where g.id = t.node_id and not ${isStaffed(sql`g.id`, sql`t.may`)}) as unstaffed
+      from cases.turn t
       where county = ${county} and case_id = ${id} and done_on is null and node_id is not null order by length(path) desc`),
     reader.own ? [] : numbersAlike(ctx, whole),
   ])
@@ -169,6 +190,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
         yours,
       }
     }),
+    ...staffingNotice(turns, names),
     ...(until !== undefined && { until }),
     agreed,
     clocks: (state?.end === undefined ? clocksOf(defined, life) : []).map((clock) => ({

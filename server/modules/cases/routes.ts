@@ -26,7 +26,7 @@ import { holds, isAgency } from '#contract/roles'
 import { findSelf } from '#members'
 import { ownPerson, personAtCounter, sayIdentity } from '#persons'
 import { type Answers, filesIn, given, isOffice, isOfOrganisation, list, peopleIn } from '#procedures'
-import { findProcedure, proceduresIn } from '#procedures/definitions'
+import { findItem, findProcedure, proceduresIn } from '#procedures/definitions'
 import { consequencesOf } from './consequences.ts'
 import { findBySlip, numberMeant, readMeant, receive, refuseSame, steppedAt } from './counter.ts'
 import { eraseCase } from './erase.ts'
@@ -107,7 +107,11 @@ export function routes(services: Services): Handled[] {
   return [
     handle(listProcedures, () => Promise.resolve({ items: (offered ??= offeredIn(services.zone)) })),
     handle(contract.listOpenable, async (ctx, { node }) => ({ codes: await listOpenable(ctx, node) })),
-    handle(getProcedure, (_ctx, { params, query }) => Promise.resolve(guide(params.code, query.version))),
+    handle(getProcedure, (_ctx, { params, query }) => {
+      // A case names its version, so a stored case of an example item still opens outside the demo.
+      if (!services.demo && query.version === undefined && findItem(params.code)?.example === true) throw new DomainError('NOT_FOUND')
+      return Promise.resolve(guide(params.code, query.version))
+    }),
     handle(shown.listShown, (ctx, { query }) => listShown(ctx, services, query)),
     handle(shown.getShown, (ctx, { params }) => getShown(ctx, services, params.caseId)),
     handle(shown.getShownFile, async (ctx, { params, answer }) => {

@@ -1,6 +1,6 @@
 /** A case as an office finds it, and a step with everything that is checked before it. */
 import { isDeepStrictEqual } from 'node:util'
-import { andSucceeded, findPlaces } from '#agencies'
+import { andSucceeded, findPlaces, isStaffed } from '#agencies'
 import type { takeStep } from '#contract/cases'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, hashOf, idOf, type Node, type Services, sql } from '#platform'
@@ -25,8 +25,10 @@ export async function readAt(
   caseId: string,
   lock = false,
 ): Promise<{ whole: Whole; reader: Reader }> {
+  // A stand-in keeps the side between its turns, for the steps that can be taken at any time, until the agency has staff.
+  const standsIn = sql`t.stands_in_for is not null and (t.done_on is null or not ${isStaffed(sql`t.stands_in_for`, sql`t.may`)})`
   const turns = await ctx.query(sql<{ county: string; side: string; raised: boolean; counters: string[] }>`
-      select t.county, t.side, t.raised and t.done_on is null as raised, ${andSucceeded(node.id)} as counters from cases.turn t
+      select t.county, t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, ${andSucceeded(node.id)} as counters from cases.turn t
       where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`)
   const [turn] = turns
   if (turn === undefined) throw new DomainError('NOT_FOUND')

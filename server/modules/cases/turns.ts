@@ -1,9 +1,10 @@
 /** Who is waited for in a case, where and until when: what worklists, 今天 and the walls read. */
 import { randomUUID } from 'node:crypto'
+import { findStandIn } from '#agencies'
 import { type Context, few, sql } from '#platform'
-import { dueHere, isOffice, permissionOf, remindDaysOf, stateOf, type Wait, waitOf, waitsFor } from '#procedures'
+import { dueHere, isOffice, isOfOrganisation, permissionOf, remindDaysOf, stateOf, type Wait, waitOf, waitsFor } from '#procedures'
 import { addDays } from '#rules'
-import { handsIn, memberOn, placeFor, recusedIn } from './sides.ts'
+import { handsIn, handsOf, memberOn, placeFor, recusedIn } from './sides.ts'
 import { type Whole, whoseIn } from './whole.ts'
 
 /** Until when each side is waited for, as it is reckoned now. */
@@ -26,6 +27,8 @@ interface Turn {
   may: string
   hands: readonly string[]
   raised: boolean
+  /** The agency without staff whose turn this is. */
+  standsInFor?: string | undefined
 }
 
 /** Whoever is waited for now, and where. An office that nobody answers for any more keeps the case at whoever is above (clock.ts). */
@@ -39,10 +42,14 @@ async function turnsNow(ctx: Context, whole: Whole): Promise<Turn[]> {
       continue
     }
     const hands = handsIn(whole, steps)
-    const office = await placeFor(ctx, whole, name, hands)
+    const may = permissionOf(side)
+    const own = whole.offices.get(name)
+    // An agency's internal affairs, such as a swap of shifts, are not handed to another.
+    const standIn = own === undefined || isOfOrganisation(whole.defined) ? undefined : await findStandIn(ctx, own, may, handsOf(hands))
+    const office = standIn ?? (await placeFor(ctx, whole, name, hands))
     if (office === undefined) continue
-    const raised = office.id !== whole.offices.get(name)?.id
-    turns.push({ side: name, nodeId: office.id, path: office.path, personId: null, may: permissionOf(side), hands, raised })
+    const raised = standIn === undefined && office.id !== own?.id
+    turns.push({ side: name, nodeId: office.id, path: office.path, personId: null, may, hands, raised, standsInFor: standIn && own?.id })
   }
   return turns
 }
@@ -80,8 +87,8 @@ export async function setTurns(ctx: Context, whole: Whole, today: string, before
     if (times(before) !== times(whole)) await setDues(ctx, whole)
   }
   await ctx.query(sql`
-    insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, stands, due_on, due_at, may, hands, raised, remind_on, first)
-    select ${county}, t.id, ${id}, t.side, t.node_id, t.path, t.person_id, ${today}, t.stands, t.due_on, t.due_at, t.may, t.hands::uuid[], t.raised, ${remindOn(whole, today)}::date,
+    insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, stands, due_on, due_at, may, hands, raised, stands_in_for, remind_on, first)
+    select ${county}, t.id, ${id}, t.side, t.node_id, t.path, t.person_id, ${today}, t.stands, t.due_on, t.due_at, t.may, t.hands::uuid[], t.raised, t.stands_in_for, ${remindOn(whole, today)}::date,
       row_number() over (partition by t.node_id, t.person_id order by t.side) = 1
       and not exists (select from cases.turn b where b.county = ${county} and b.case_id = ${id} and (b.node_id = t.node_id or b.person_id = t.person_id))
     from unnest(${few(
@@ -90,8 +97,9 @@ export async function setTurns(ctx: Context, whole: Whole, today: string, before
     )}, ${turns.map(({ side }) => side)}::text[], ${turns.map(({ nodeId }) => nodeId)}::uuid[],
       ${turns.map(({ path }) => path)}::text[], ${turns.map(({ personId }) => personId)}::uuid[], ${turns.map(({ may }) => may)}::text[],
       ${turns.map(({ hands }) => `{${hands.join(',')}}`)}::text[], ${turns.map(({ raised }) => raised)}::boolean[],
+      ${turns.map(({ standsInFor }) => standsInFor ?? null)}::uuid[],
       ${waits.map(({ stands }) => stands)}::text[], ${waits.map(({ due }) => due?.day ?? null)}::date[], ${waits.map(momentOf)}::timestamptz[])
-      as t(id, side, node_id, path, person_id, may, hands, raised, stands, due_on, due_at)
+      as t(id, side, node_id, path, person_id, may, hands, raised, stands_in_for, stands, due_on, due_at)
     where not exists (select from cases.turn o where o.county = ${county} and o.case_id = ${id} and o.side = t.side and o.done_on is null)`)
   if (Object.values(defined.states).every(({ followedBy }) => followedBy === undefined)) return
   const follows = sql`side = any(${defined.states[stateOf(life)]?.followedBy ?? []}::text[])`
@@ -102,9 +110,9 @@ export async function setTurns(ctx: Context, whole: Whole, today: string, before
 export async function followOffices(ctx: Context, { county, id, offices }: Whole): Promise<boolean> {
   const places = [...offices].map(([side, office]) => ({ side, office }))
   const moved = await ctx.query(sql`
-    update cases.turn t set node_id = o.node_id, path = o.path
+    update cases.turn t set node_id = o.node_id, path = o.path, stands_in_for = null
     from unnest(${places.map(({ side }) => side)}::text[], ${places.map(({ office }) => office.id)}::uuid[], ${places.map(({ office }) => office.path)}::text[])
       as o(side, node_id, path)
-    where t.county = ${county} and t.case_id = ${id} and t.done_on is null and not t.raised and t.side = o.side and t.node_id <> o.node_id returning t.id`)
+    where t.county = ${county} and t.case_id = ${id} and t.done_on is null and not t.raised and t.side = o.side and coalesce(t.stands_in_for, t.node_id) <> o.node_id returning t.id`)
   return moved.length > 0
 }

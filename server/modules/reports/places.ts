@@ -1,5 +1,5 @@
 /** Where a report is, who answers there, and how much of its place is said in public. */
-import { agencyId, findPlaces, type Office, officesFor } from '#agencies'
+import { agencyId, findPlaces, findStandIn, type Office, officesFor } from '#agencies'
 import { leadsPlace } from '#cases'
 import { isAgency } from '#contract/roles'
 import { type Context, type Node, type RawBuilder, sql, wrong } from '#platform'
@@ -75,13 +75,18 @@ export const usualOwnership = (area: string): string => (isCommunity(area) ? 'PU
 
 export const asChosen = ({ id, name }: Pick<Office, 'id' | 'name'>): Chosen => ({ entryId: id, name, organisationId: id })
 
-/** Where nobody holds a post at a village's station or a township's centre, its party organisation has it. @throws DomainError NO_OFFICE */
+/**
+ * Where nobody holds a post at a village's station or a township's centre, its party organisation has it; failing that, and for a department, the next staffed office.
+ * @throws DomainError NO_OFFICE
+ */
 export async function officeOf(ctx: Context, area: string, unit: Unit): Promise<Pick<Office, 'id' | 'name'>> {
   const isPlace = unit === 'TOWNSHIP' || unit === 'VILLAGE'
   const [office] = await officesFor(ctx, area, [isPlace ? { matter: 'ANY', level: unit } : { matter: unit, level: 'COUNTY' }])
-  if (office !== undefined && isPlace && !(await isStaffed(ctx, office.id)))
-    return (await findCommittee(ctx, unit === 'VILLAGE' ? area : townshipOf(area))) ?? office
-  if (office !== undefined) return office
+  if (office !== undefined) {
+    const isVacantPlace = isPlace && !(await isStaffed(ctx, office.id))
+    const committee = isVacantPlace ? await findCommittee(ctx, unit === 'VILLAGE' ? area : townshipOf(area)) : undefined
+    return committee ?? (await findStandIn(ctx, office)) ?? office
+  }
   throw wrong(
     'NO_OFFICE',
     'body.answers.to',

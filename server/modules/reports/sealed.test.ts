@@ -135,11 +135,11 @@ test('whoever would read it at the centre is not told of in it; and whoever join
   expect(await (await report(stranger, { address: '李春华家门口' })).follow()).toMatchObject({ category: 'PERSON', phone: '12388' })
   const fileId = await sendFile(stranger, await photoOf('pink').toBuffer())
   const mine = await report(stranger, { areaCode: '532301102203', fileIds: [fileId] })
+  const station = await deskAt(place, '村里人', '532301102203')
   await centre.take(mine.id, 'dispatch', { ...rubbish, to: 'VILLAGE' })
   const { areaName, line, before } = await mine.follow()
   const read = JSON.stringify(await (await meToo(stranger, mine.id)).follow())
   expect([areaName, line[0]?.at ?? ''].filter((part) => read.includes(part))).toEqual([])
-  const station = await deskAt(place, '村里人', '532301102203')
   expect(await station.refused(mine.id, 'fix', { note: '好了', after: before }), 'her photo is no after-photo').toBe('body.answers.after')
 })
 

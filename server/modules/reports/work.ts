@@ -1,5 +1,6 @@
 /** Reports as offices find them: lists, one report, and what the centre publishes of it. */
 import type { z } from 'zod'
+import { prefixOf } from '#areas'
 import { isAccused, letLook, present, readAt, readWhole } from '#cases'
 import * as contract from '#contract/dispatch'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
@@ -31,35 +32,42 @@ function isNotAbout({ account }: Context): RawBuilder<unknown> {
 }
 
 /** A row holds only the beginning of long words: where they may accuse somebody, the case itself says whom. */
-async function withoutAccusing<One extends Row>(ctx: Context, keys: Keys, county: string, rows: readonly One[]): Promise<One[]> {
+async function withoutAccusing<One extends Row>(ctx: Context, keys: Keys, rows: readonly One[]): Promise<One[]> {
   const kept: One[] = []
   for (const row of rows) {
     const whole =
       row.mentions && [row.words, row.address].some(mayBeCut)
-        ? await ctx.as({ ...ctx.caller, record: row.id }, (part) => readWhole(part, keys, sql`k.county = ${county} and k.id = ${row.id}`))
+        ? await ctx.as({ ...ctx.caller, record: row.id }, (part) =>
+            readWhole(part, keys, sql`k.county = ${row.areaCode.slice(0, 6)} and k.id = ${row.id}`),
+          )
         : undefined
     if (whole === undefined || !isAccused(whole, ctx.account.name)) kept.push(row)
   }
   return kept
 }
 
+/** SQL: whether a county lies in the area of an office. An office above the counties has reports where it stands in for one without staff. */
+const isIn = (column: RawBuilder<unknown>, county: string): RawBuilder<unknown> =>
+  county.endsWith('00') ? sql`starts_with(${column}, ${prefixOf(`${county}000000`)})` : sql`${column} = ${county}`
+
 /** Ids are found first, so that a search reads its index alone. */
 async function readRows(ctx: Context, keys: Keys, county: string, which: RawBuilder<unknown>, limit: number, { at, order } = newest) {
+  const inCounty = isIn(sql`r.county`, county)
   const [book, rows] = await Promise.all([
     bookOf(ctx, county),
     ctx.query(sql<Row & { key: string }>`
       select r.id, r.number, r.category, r.ownership, r.words, r.address, r.area_code, coalesce(${areaName(sql`r.area_code`)}, '') as area_name, r.spot, r.source, r.state,
         r.is_open, ${unitName} as unit_name, r.made_at, r.due_at, r.holder_id is not null and r.due_at < ${ctx.now} as late, r.entries, r.others, r.repeats, r.reopened, r.mentions,
         ${keyOfMoment(at)} as key
-      from reports.report r where r.county = ${county} and r.id = any(array(
-        select r.id from reports.report r where r.county = ${county} and ${which} and ${isNotAbout(ctx)} order by ${order} limit ${limit + 1})) order by ${order}`),
+      from reports.report r where ${inCounty} and r.id = any(array(
+        select r.id from reports.report r where ${inCounty} and ${which} and ${isNotAbout(ctx)} order by ${order} limit ${limit + 1})) order by ${order}`),
   ])
   const proposedFor = (row: Row) => (row.state === 'NEW' && !row.mentions ? route(book, { ...row, area: row.areaCode }) : null)
   const { items, next } = pageOf(
     rows.map((row) => ({ ...row, stateWords: stateWords(row.state), proposed: proposedFor(row) })),
     limit,
   )
-  return { items: await withoutAccusing(ctx, keys, county, items), next }
+  return { items: await withoutAccusing(ctx, keys, items), next }
 }
 
 const mostOfRare = 2000
@@ -112,7 +120,7 @@ export async function list(
   const dueBy = (moment: Date | string) => sql`r.is_open and r.holder_id is not null and r.due_at < ${moment}::timestamptz`
   const toDo: Partial<Record<string, RawBuilder<unknown>>> = {
     // With what was handed up because it is late.
-    waiting: sql`r.is_open and r.id in (select t.case_id from cases.turn t where t.county = ${node.county} and t.node_id = ${node.id} and t.done_on is null)`,
+    waiting: sql`r.is_open and r.id in (select t.case_id from cases.turn t where ${isIn(sql`t.county`, node.county)} and t.node_id = ${node.id} and t.done_on is null)`,
     today: dueBy(`${dayOf(ctx.now)}T24:00+08`),
     late: dueBy(ctx.now),
     open: sql`r.is_open`,
@@ -125,7 +133,7 @@ export async function list(
     : sql`false`
   const which = [
     toDo[view] ?? (view === 'all' ? sql`true` : sql`${counted[view]} and ${isOfMonth(ctx, month)}`),
-    ...(view === 'waiting' ? [] : [sql`(${await seenFrom(ctx, node)} or ${hadTurn})`]),
+    ...(view === 'waiting' ? [] : [sql`r.county = ${node.county} and (${await seenFrom(ctx, node)} or ${hadTurn})`]),
     ...(area === undefined ? [] : [liesIn(sql`r.area_code`, area)]),
     ...(category === undefined ? [] : [sql`r.category = ${category}`]),
     ...(q === undefined ? [] : [await matching(ctx, node.county, q)]),

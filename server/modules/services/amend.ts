@@ -1,5 +1,5 @@
 /** Amending the catalogue: rows of a workbook are judged item by item, and become versions once a second person has agreed. */
-import { officesFor } from '#agencies'
+import { findCatalogueKeeper } from '#agencies'
 import * as contract from '#contract/catalogue'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { cannot, type Context, hashOf, inTurn, mustAgree, type Node, sentAgain, type Services, sql, wrong } from '#platform'
@@ -13,19 +13,17 @@ type Verdict = ReturnsOf<typeof contract.tryAmendment>['verdicts'][number]
 /** `next`: what would be written; `latest`: what it follows. */
 type Judged = Verdict & { next?: Item; latest?: Item | undefined }
 
-const province = '530000000000'
-
 /** A version further ahead would keep all others of its item waiting, and is a slip of the pen. */
 const mostDaysAhead = 366
 
-/** The catalogue is the same in the whole province (GB/T 39554.2-2020), so one office keeps it. @throws DomainError KIND_NOT_APPLICABLE */
+/** The catalogue is the same in the whole installation (GB/T 39554.2-2020), so one office keeps it. @throws DomainError KIND_NOT_APPLICABLE */
 async function mustKeep(ctx: Context, node: Node): Promise<void> {
-  const [keeper] = await officesFor(ctx, province, [{ matter: 'ANY', level: 'PROVINCE' }])
+  const keeper = await findCatalogueKeeper(ctx)
   if (keeper?.id === node.id && ctx.post.node.id === node.id) return
   throw cannot(
     'KIND_NOT_APPLICABLE',
-    `事项目录全省统一，请由${keeper?.name ?? '省政务服务管理局'}的负责人修改。`,
-    'The catalogue is the same in the whole province: the head of its bureau for government services amends it.',
+    `事项目录全平台统一，请由${keeper?.name ?? '政务服务管理局'}的负责人或平台管理员修改。`,
+    'The whole platform has one catalogue: the head of the highest bureau for government services or a top administrator amends it.',
   )
 }
 

@@ -1,7 +1,9 @@
 /** What is checked when an item is applied for or the application is corrected, beyond what its form can say. */
 import { isDeepStrictEqual } from 'node:util'
-import type { Consequences, EntryRow, Whole } from '#cases'
-import { wrong } from '#platform'
+import { findTopArea } from '#agencies'
+import { type Consequences, decidedAbove, type EntryRow, type Whole } from '#cases'
+import { areaLevels } from '#contract/areas'
+import { type Context, wrong } from '#platform'
 import { ageOn, type Answers, dueAfter, given, isPerson, peopleIn, timeOf } from '#procedures'
 import { findItem, findLife, versionsOf } from '#procedures/definitions'
 import { mendingSteps } from '#procedures/services'
@@ -112,11 +114,22 @@ function refuseUnchanged({ defined, rows: [first] }: Whole, [taken]: readonly En
   )
 }
 
+/** An item is never decided below its level, which the top agency would do in an installation without that level. @throws DomainError NO_OFFICE */
+async function refuseAboveServedArea(ctx: Context, { code, version }: Whole['defined'], { parts }: Answers): Promise<void> {
+  const chosen = findLife(code, version)?.parts.filter(({ item }) => Array.isArray(parts) && parts.includes(item.code))
+  const items = chosen?.map(({ item }) => item) ?? [findItem(code, version) ?? []].flat()
+  const levels = items.map(({ level }) => level).filter((level) => level === 'PREFECTURE' || level === 'PROVINCE')
+  if (levels.length === 0) return
+  const top = await findTopArea(ctx)
+  if (top !== undefined && levels.some((level) => areaLevels.indexOf(level) < areaLevels.indexOf(top.level))) throw decidedAbove()
+}
+
 export const ofApplications: Partial<Consequences> = {
-  opens(_ctx, { demo }, { defined, areaCode = '', atOffice, on }, said) {
+  async opens(ctx, { demo }, { defined, areaCode = '', atOffice, on }, said) {
     refuseOutOfUse(defined.code, defined.version, on, areaCode.slice(0, 6), demo)
     refuseUnfit(said, areaCode, on)
-    return Promise.resolve({ ...supplyBy(said, areaCode, on), ...(!atOffice && { unproven: 'SAID' }) })
+    await refuseAboveServedArea(ctx, defined, said)
+    return { ...supplyBy(said, areaCode, on), ...(!atOffice && { unproven: 'SAID' }) }
   },
   erased: refuseErasing,
   async brings(ctx, whole, step, said) {

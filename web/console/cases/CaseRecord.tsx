@@ -122,6 +122,7 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
           {late === true && <span className="flag late">{t('shared.turn.late')}</span>}
         </p>
       ))}
+      {whole.notice && <p className="quiet">{say(whole.notice)}</p>}
       {whole.alike.length > 0 && <p className="late">{t('console.cases.alike', { numbers: whole.alike.map(numberInParts).join('、') })}</p>}
       {whole.parts?.map(({ id, words, stateWords }) => (
         <p key={id}>

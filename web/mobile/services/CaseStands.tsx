@@ -79,6 +79,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
             {line} {late !== '' && <span className="flag late">{late}</span>}
           </p>
         ))}
+        {whole.notice && <p className="note">{say(whole.notice)}</p>}
         {isOwn && whole.procedure === 'transfer' && whole.state === 'ACCEPTED' && <p className="lead">{t('mobile.members.report')}</p>}
         {isOwn && whole.procedure === 'talent' && whole.state === 'INSIDE' && <p>{t('mobile.services.judged')}</p>}
         {facts.length > 0 && <Facts rows={facts} />}

@@ -1,0 +1,1 @@
+create index agency_parent on agencies.agency (parent_id);
