@@ -72,7 +72,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
   const exclusion = useExclusionColumn(excludedIds, setExcludedIds)
   return (
     <div className="stack">
-      <div>
+      <div className="toolbar">
         <Button onClick={() => address.set({ batch: undefined, q: undefined, state: undefined })}>{t('postBatches.back')}</Button>
       </div>
       <Answer asked={summary}>
@@ -81,7 +81,6 @@ export function BatchDetail({ batchId }: { batchId: string }) {
             <Descriptions
               title={batch.title}
               size="small"
-              extra={batch.mayDecide && <Decision batch={batch} excludedIds={excludedIds} />}
               items={[
                 { label: t('postBatches.organisation'), children: batch.organisationName },
                 { label: t('postBatches.proposer'), children: batch.proposerName },
@@ -101,6 +100,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
               <Alert type="warning" showIcon title={t('postBatches.noApprover')} />
             )}
             {batch.reason !== '' && <Alert type="error" showIcon title={t('postBatches.rejectedFor', { reason: batch.reason })} />}
+            {batch.mayDecide && <Decision batch={batch} excludedIds={excludedIds} />}
             <Tools asked={proposals} filters={filters} />
             <Listing
               label={t('postBatches.proposals')}

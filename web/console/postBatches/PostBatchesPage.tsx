@@ -7,6 +7,7 @@ import { usePages } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { useAddress } from '../frame/address.ts'
 import { ImportButton } from '../imports/ImportButton.tsx'
+import { Beside } from '../list/Beside.tsx'
 import { useFilters } from '../list/filters.tsx'
 import { Listing } from '../list/Listing.tsx'
 import { Tools } from '../list/ListPage.tsx'
@@ -17,7 +18,8 @@ import { stateTones } from './words.ts'
 
 export function PostBatchesPage() {
   const batchId = useAddress().get('batch')
-  return batchId === undefined ? <BatchList /> : <BatchDetail key={batchId} batchId={batchId} />
+  const list = batchId === undefined ? <BatchList /> : <BatchDetail key={batchId} batchId={batchId} />
+  return <Beside list={list} record={null} onClose={() => {}} />
 }
 
 function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeof PostBatch>>[] {
