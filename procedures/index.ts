@@ -84,6 +84,7 @@ export {
 } from './ground.ts'
 export { nameField, type Register } from './register.ts'
 export {
+  answerIn,
   answersIn,
   type Cell,
   cellOf,
@@ -91,6 +92,7 @@ export {
   headOf,
   inParts,
   narrow,
+  noEnd,
   plainHead,
   type SheetRow,
   textIn,

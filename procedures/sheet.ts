@@ -56,10 +56,10 @@ export function dayIn(text: string): string {
 }
 
 /** How people say that something has no last day. */
-const noEnd = /^(|长期|长期有效|长期使用|永久|不限|无|[-—/]+)$/
+export const noEnd = /^(|长期|长期有效|长期使用|永久|不限|无|[-—/]+)$/
 
 /** What a cell says as an answer. What cannot be read stays as it is, so that `amiss` says so. */
-function answerIn({ type, telephone, options = {} }: Field<Carried>, text: string): unknown {
+export function answerIn({ type, telephone, options = {} }: Field<Carried>, text: string): unknown {
   if (type === 'day') return dayIn(text)
   if (telephone === true)
     return narrow(text)

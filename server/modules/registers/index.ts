@@ -8,8 +8,8 @@ import { tables } from './tables.ts'
 
 export { findGrid, listDrawn } from './ground.ts'
 export { type Entry as RegisterEntry, findOffered, list as listRegister, listOffered, type Offered } from './read.ts'
-export { toRead as registerToRead } from './routes.ts'
-export { replaceName } from './write.ts'
+export { toKeep as registerToKeep, toRead as registerToRead } from './routes.ts'
+export { putRows as putRegisterRows, type RegisterRow, replaceName, undoRows as undoRegisterRows } from './write.ts'
 
 export const registers: Module = {
   name: 'registers',

@@ -33,7 +33,7 @@ export async function toRead(ctx: Context, node: Node, code: string) {
 }
 
 /** The same for whoever writes. What an office says of itself is for its head. @throws DomainError NOT_FOUND, NOT_ALLOWED */
-function toKeep(ctx: Context, node: Node, code: string) {
+export function toKeep(ctx: Context, node: Node, code: string) {
   const register = registerAt(node, code)
   if (register.isPlace === true && !holds(ctx.post.role, 'change:agency', ctx.post.node.id === node.id))
     throw new DomainError('NOT_ALLOWED')

@@ -227,9 +227,7 @@ function newer({ fields }: Defined, now: Pick<Stored, 'answers' | 'until'>, shee
   }
 }
 
-/**
- * Rows of a sheet: each is judged by itself, and what can be written down is, unless it is only a trial. An entry is known by whose it is and its name.
- */
+/** @param body `asks` holds for all its rows */
 export async function putAll(
   ctx: Context,
   services: Forgetting,
@@ -238,6 +236,25 @@ export async function putAll(
   batchId: string,
   { rows, asks, trial }: BodyOf<typeof contract.putEntries>,
 ): Promise<Verdict[]> {
+  const results = await putRows(ctx, services, node, register, batchId, { rows: rows.map((row) => ({ ...row, asks })), trial })
+  return results.map(({ verdict, why }) => ({ verdict, why }))
+}
+
+/** A row of a sheet. `asks` are the fields that its sheet has a column for; the others keep their stored value. */
+export type RegisterRow = Row & { asks: readonly string[] }
+
+/**
+ * Checks each row by itself and stores the valid ones, unless `trial` is set. An entry is identified by its organisation and its name.
+ * @returns per row its verdict; for an added or changed row also the id of the entry
+ */
+export async function putRows(
+  ctx: Context,
+  services: Forgetting,
+  node: Node,
+  register: Defined,
+  batchId: string,
+  { rows, trial }: { rows: readonly RegisterRow[]; trial: boolean },
+): Promise<(Verdict & { entryId?: string })[]> {
   if (!trial) await writingOf(ctx, register)
   // A place is known by its own name.
   const unitOf = ({ unit, answers }: Row) => (register.isPlace === true ? called(register, answers) : unit)
@@ -251,11 +268,11 @@ export async function putAll(
   )
   const seen = new Set<string>()
   const entries: (New & { before: Stored | undefined })[] = []
-  const verdicts = rows.map((row): Verdict => {
+  const verdicts = rows.map((row): Verdict & { entryId?: string } => {
     const judged = judge(row)
     if ('why' in judged) return judged
     entries.push(judged)
-    return { verdict: judged.before === undefined ? 'added' : 'changed', why: null }
+    return { verdict: judged.before === undefined ? 'added' : 'changed', why: null, entryId: judged.id }
   })
   if (!trial && entries.length > 0) {
     await write(ctx, services, register, entries, batchId)
@@ -263,8 +280,8 @@ export async function putAll(
   }
   return verdicts
 
-  function judge(row: Row): Verdict | (New & { before: Stored | undefined }) {
-    const { answers: said } = row
+  function judge(row: RegisterRow): Verdict | (New & { before: Stored | undefined }) {
+    const { answers: said, asks } = row
     const unit = unitOf(row)
     const places = unit === '' || unit === node.name ? [node] : (units.get(unit) ?? [])
     const [place] = places
@@ -316,12 +333,27 @@ export async function undo(
   register: Defined,
   batchId: string,
 ): Promise<{ undone: number; kept: number }> {
+  const { undone, kept } = await undoRows(ctx, services, node, register, batchId)
+  if (undone.size + kept === 0) throw new DomainError('NOT_FOUND')
+  return { undone: undone.size, kept }
+}
+
+/** As `undo`. @param entryIds the entries to take back; all of the batch by default @returns the ids of those taken back */
+export async function undoRows(
+  ctx: Context,
+  services: Forgetting,
+  node: Node,
+  register: Defined,
+  batchId: string,
+  entryIds?: readonly string[],
+): Promise<{ undone: Set<string>; kept: number }> {
+  const chosen = entryIds === undefined ? sql`true` : sql`id = any(${entryIds}::uuid[])`
   await writingOf(ctx, register)
   const rows = await ctx.query(sql<Stored & { path: string; latest: boolean; was: { answers: Answers; until: string | null } | null }>`
     select ${stored}, path, latest, (select jsonb_build_object('answers', b.answers, 'until', b.until_on) from registers.entry b
         where b.county = e.county and b.id = e.id and b.version < e.version and b.batch_id is distinct from e.batch_id order by b.version desc limit 1) as was
-    from registers.entry e where batch_id = ${batchId} and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)} order by id for update`)
-  if (rows.length === 0) throw new DomainError('NOT_FOUND')
+    from registers.entry e where batch_id = ${batchId} and ${chosen} and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)} order by id for update`)
+  if (rows.length === 0) return { undone: new Set(), kept: 0 }
   const back = rows.filter(({ latest }) => latest)
   await write(
     ctx,
@@ -338,5 +370,5 @@ export async function undo(
   )
   ctx.happened('registers.sheet.takenBack', node, batchId, { person: null, rows: back.length, data: { register: register.code } })
   // A sheet that was sent in parts, or once more, has written some of them twice.
-  return { undone: back.length, kept: new Set(rows.map(({ id }) => id)).size - back.length }
+  return { undone: new Set(back.map(({ id }) => id)), kept: new Set(rows.map(({ id }) => id)).size - back.length }
 }

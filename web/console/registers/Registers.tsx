@@ -16,10 +16,10 @@ import { useMay } from '../frame/may.ts'
 import { useFilters } from '../list/filters.tsx'
 import { ListPage } from '../list/ListPage.tsx'
 import type { Column } from '../list/Rows.tsx'
+import { ImportButton } from '../imports/ImportButton.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { EntryForm, EntryRecord } from './EntryRecord.tsx'
 import { type Entry, fieldsOf, type Register } from './register.ts'
-import { Sheet } from './Sheet.tsx'
 
 interface RegistersProps {
   organisationId: string
@@ -81,7 +81,7 @@ function One({ organisationId, registers }: { organisationId: string; registers:
       nameOf: (code) => say(registers.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
       usual: registers[0]?.code ?? '',
       spread: true,
-      clears: ['entry', 'new', 'sheet'],
+      clears: ['entry', 'new'],
     },
     q: { type: 'text', label: t('console.registers.search') },
     ended: { type: 'yes', is: 'yes', label: t('console.registers.ended') },
@@ -105,9 +105,9 @@ function One({ organisationId, registers }: { organisationId: string; registers:
       empty={t(filters.narrowed ? 'console.registers.notFound' : 'console.registers.empty')}
       columns={columns}
       idOf={({ id }) => id}
-      renderActs={(open) => (
+      renderActs={() => (
         <>
-          {keeps && <Button onClick={() => open('sheet', 'yes')}>{t('console.registers.sheetIn')}</Button>}
+          {keeps && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}
           <Button loading={book.taking !== undefined} onClick={() => book.take('book')}>
             {t('console.registers.sheetOut')}
           </Button>
@@ -130,11 +130,6 @@ function One({ organisationId, registers }: { organisationId: string; registers:
               onDone={() => open('entry', entryId)}
             />
           ),
-        }),
-        sheet: () => ({
-          title: t('console.registers.sheetIn'),
-          wide: true,
-          body: <Sheet organisationId={organisationId} register={register} />,
         }),
       }}
     >
