@@ -24,6 +24,9 @@ export const Post = z.object({
 
 export const zones = vocabulary({ extranet: { zh: '外网', en: 'Extranet' }, intranet: { zh: '内网', en: 'Intranet' } })
 
+/** Present while the installation has no SMS provider: people then sign in by password or activation code. */
+const withoutSms = z.literal(true).optional()
+
 export const Me = z.object({
   accountId: Id,
   name: z.string(),
@@ -35,9 +38,12 @@ export const Me = z.object({
   hasPassword: z.boolean(),
   demo: z.boolean(),
   zone: z.enum(zones),
+  withoutSms,
 })
 
-const DeviceName = text(120).default('')
+export const NewPassword = z.string().min(10, '密码至少 10 位 / at least 10 characters').max(200)
+
+export const DeviceName = text(120).default('')
 
 /** `demoCode` is present only while the demo gateway is in use. The answer is the same for every number. */
 const CodeSent = z.object({ sent: z.literal(true), validSeconds: z.int(), demoCode: z.string().optional() })
@@ -165,7 +171,7 @@ export const setPassword = operation({
   path: '/me/password',
   summary: { zh: '设置或更换登录密码，其他设备随即退出', en: 'Set or replace the password; other devices are signed out' },
   access: { self: true, fresh: true },
-  body: z.strictObject({ password: z.string().min(10, '密码至少 10 位 / at least 10 characters').max(200) }),
+  body: z.strictObject({ password: NewPassword }),
   returns: Done,
   fails: ['PROOF_NEEDED', 'BUSY'],
 })
@@ -222,7 +228,7 @@ export const listDemoPeople = operation({
   path: '/demo-people',
   summary: { zh: '演示人物（仅演示环境）', en: 'People of the demo (demo only)' },
   access: { public: true },
-  returns: z.object({ zone: z.enum(zones), items: z.array(DemoPerson) }),
+  returns: z.object({ zone: z.enum(zones), withoutSms, items: z.array(DemoPerson) }),
 })
 
 export const AuditEntry = z.object({

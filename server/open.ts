@@ -5,55 +5,34 @@ import {
   migrate,
   migrationFolders,
   addDocs,
-  Channels,
   type Config,
   type House,
+  type HouseOptions,
   keyFileOf,
   openHouse,
-  outsideTransactions,
   readSecrets,
   type SmsGateway,
   Witness,
   type WitnessPlace,
 } from '#platform'
+import { createSmsGateway } from '#sms'
 import { isDemo } from './demo.ts'
 import { partsOf } from './parts.ts'
 import { mustBeOfZone } from './zone.ts'
 
-/** Hands messages to the operator's gateway: `POST {phone, text}` to `SMS_URL`. */
-const gatewayAt = (url: string): SmsGateway => ({
-  async send(phone, text) {
-    outsideTransactions('a text message')
-    const answer = await fetch(url, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ phone, text }),
-      signal: AbortSignal.timeout(5000),
-    })
-    if (!answer.ok) throw new Error(`the SMS gateway answered ${answer.status}`)
-  },
-})
-
 /** The demo shows the code and the reminders on its pages instead; the intranet has passwords and an inbox. */
 const sendsNothing: SmsGateway = { send: () => Promise.resolve() }
 
-/** People sign in by password or activation code until a gateway is set. */
-const notConfigured: SmsGateway = { ...sendsNothing, isConfigured: () => Promise.resolve(false) }
-
 /** What a real platform cannot do without, whatever NODE_ENV says. @throws Error naming what is missing */
-function gatewayOf({ smsUrl, keyFile, zone }: Config, demo: boolean): SmsGateway {
+function gatewayOf({ keyFile, zone }: Config, demo: boolean): HouseOptions['sms'] {
   if (demo) return sendsNothing
   if (keyFile === undefined) {
     throw new Error(
       '正式平台需要 KEY_FILE（密钥文件，可用 npm run keys 生成） / a real platform needs KEY_FILE; npm run keys makes one. For a demo, set DEMO=1 on an empty database',
     )
   }
-  if (zone === 'intranet') return sendsNothing
-  return smsUrl === undefined ? notConfigured : gatewayAt(smsUrl)
+  return zone === 'intranet' ? sendsNothing : createSmsGateway
 }
-
-/** What push services are told to ask at while PUBLIC_URL is not set. */
-const nobodysAddress = 'https://yigongli.invalid'
 
 /**
  * Opens the house on a database; nothing listens yet.
@@ -79,7 +58,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
     operations,
     findNodes: findPlaces,
     sms,
-    digests: new Channels(secrets, sms, config.publicUrl ?? nobodysAddress),
+    smsUrl: config.smsUrl,
     witness: place === undefined ? undefined : new Witness(place, secrets),
     demo,
     publicUrl: config.publicUrl,

@@ -20,9 +20,10 @@ import { openLog } from './log.ts'
 import { Metrics } from './metrics.ts'
 import type { MigrationFolder } from './migrate.ts'
 import type { Module, Services } from './module.ts'
-import { type DigestGateway, sendDigests } from './notify.ts'
+import { type DigestCursor, type DigestGateway, sendDigests } from './notify.ts'
+import { Channels } from './notifyChannels.ts'
 import { Origin } from './origin.ts'
-import { Outgoing, type SmsGateway } from './outgoing.ts'
+import { Outgoing } from './outgoing.ts'
 import { performer } from './perform.ts'
 import { lag, type Projection, runProjections } from './projections.ts'
 import { Proofs } from './proofs.ts'
@@ -30,9 +31,16 @@ import { rekeying } from './rekey.ts'
 import { RightOfWay } from './rightOfWay.ts'
 import type { Secrets } from './secrets.ts'
 import { Sessions } from './sessions.ts'
+import type { SmsGateway } from './sms.ts'
 import { platformTables } from './tables.ts'
 import type { Witness } from './witness.ts'
 import { runWitnessing } from './witnessing.ts'
+
+/** What a gateway needs that keeps its settings and its log in the database. The pool stands outside row-level security. */
+export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'origin' | 'log' | 'smsUrl'>
+
+/** The contact address given to push services while PUBLIC_URL is not set. */
+const placeholderAddress = 'https://yigongli.invalid'
 
 export interface HouseOptions {
   url: string
@@ -46,8 +54,11 @@ export interface HouseOptions {
   operations: readonly Operation[]
   /** Finds nodes; given by the module that keeps the hierarchy. */
   findNodes: FindNodes
-  sms: SmsGateway
-  digests: DigestGateway
+  sms: SmsGateway | ((parts: GatewayParts) => SmsGateway)
+  /** The operator's own gateway (`SMS_URL`). */
+  smsUrl?: string | undefined
+  /** Default: Web Push and `sms`, as each person has chosen. */
+  digests?: DigestGateway | undefined
   /** Secures the audit; absent: it is not secured, and the auditor is told so. */
   witness?: Witness | undefined
   demo: boolean
@@ -106,7 +117,10 @@ export async function openHouse(options: HouseOptions): Promise<House> {
   const sessions = new Sessions(pool, identity)
   const metrics = new Metrics(pool)
   const { perform, performTogether } = performer(hierarchy, () => handled, options.checkAnswers ?? false)
-  const outgoing = new Outgoing(jobsPool, options.secrets, options.sms)
+  const origin = (): string => new Origin(app, options.publicUrl).toString()
+  const { secrets, smsUrl } = options
+  const sms = typeof options.sms === 'function' ? options.sms({ pool: jobsPool, secrets, metrics, origin, log, smsUrl }) : options.sms
+  const outgoing = new Outgoing(jobsPool, secrets, sms)
   const unfollow = options.keyFile === undefined ? () => {} : options.secrets.follow(options.keyFile, log)
   const { witness } = options
   const audit = witness === undefined ? undefined : new AuditWatch(jobsPool, witness, options.secrets, log)
@@ -126,7 +140,8 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     metrics,
     hierarchy,
     outgoing,
-    digests: options.digests,
+    smsUrl,
+    digests: options.digests ?? new Channels(secrets, sms, options.publicUrl ?? placeholderAddress),
     proofs: new Proofs(options.secrets, options.demo),
     log,
     tasks: (ctx) =>
@@ -136,7 +151,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
         options,
       ),
     demo: options.demo,
-    origin: () => new Origin(app, options.publicUrl).toString(),
+    origin,
     webhookOrigins: options.webhookOrigins ?? [],
     memoryDir: options.memoryDir,
     exchangeFolders: options.exchangeFolders ?? {},
@@ -200,7 +215,8 @@ export async function openHouse(options: HouseOptions): Promise<House> {
   }
 }
 
-function ownJobs({ secrets, digests, modules }: HouseOptions, { audit, files }: Services): Job[] {
+function ownJobs({ secrets, modules }: HouseOptions, { audit, files, digests }: Services): Job[] {
+  const digestCursor: DigestCursor = {}
   return [
     rekeying(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
     // 03:20 in Asia/Shanghai. It takes minutes, so the job only begins it.
@@ -209,7 +225,7 @@ function ownJobs({ secrets, digests, modules }: HouseOptions, { audit, files }: 
     {
       name: 'platform.sendDigests',
       cron: '5 0,4,10 * * *',
-      steps: async (within) => ((await sendDigests(within, digests)) > 0 ? 'again' : undefined),
+      steps: async (within) => ((await sendDigests(within, digests, digestCursor)) > 0 ? 'again' : undefined),
     },
     { name: 'platform.sweepFiles', cron: '40 19 * * *', slow: true, steps: async (within) => void (await files.sweep(within)) },
     {

@@ -1,6 +1,7 @@
 /** Numbers for the operator, in Prometheus' text format. None of them is about a person. */
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client'
 import type { Pool } from './database.ts'
+import type { SmsOutcome } from './sms.ts'
 
 export class Metrics {
   readonly registry = new Registry()
@@ -28,8 +29,17 @@ export class Metrics {
     registers: [this.registry],
   })
 
+  readonly #sms = new Counter({
+    name: 'yigongli_sms_total',
+    help: 'Tries to send a text message, by outcome: accepted, retry, refused, broken, unknown',
+    labelNames: ['outcome'],
+    registers: [this.registry],
+  })
+
   constructor(pool: Pool) {
     collectDefaultMetrics({ register: this.registry })
+    // An alert on the rate misses the first increase of a series that did not exist before.
+    for (const outcome of ['accepted', 'retry', 'refused', 'broken', 'unknown']) this.#sms.inc({ outcome }, 0)
     new Gauge({
       name: 'yigongli_database_connections',
       help: 'Connections of the web pool',
@@ -50,6 +60,10 @@ export class Metrics {
 
   lag(projection: string, seconds: number): void {
     this.#lag.set({ projection }, seconds)
+  }
+
+  sms(outcome: SmsOutcome): void {
+    this.#sms.inc({ outcome: outcome.toLowerCase() })
   }
 
   witnessed(): void {

@@ -36,6 +36,8 @@ export interface Services {
   hierarchy: Hierarchy
   /** Text messages, written with the act they belong to. */
   outgoing: Outgoing
+  /** The operator's own gateway (`SMS_URL`); used while no provider is set on the console. */
+  smsUrl: string | undefined
   /** Web Push and text messages, as each person has chosen; for `sendAtOnce`. */
   digests: DigestGateway
   /** Codes and passwords. */

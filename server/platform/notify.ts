@@ -104,13 +104,19 @@ interface Digest {
   items: { title: Sentence; href: string }[]
 }
 
+/** How far a run of digests has come: accounts are taken in the order of their ids. */
+export interface DigestCursor {
+  after?: string | undefined
+}
+
 /**
- * Sends people what is new as one digest, by day only and once a day. A portion at a time; whoever the gateway refuses is tried again
- * at the next time of day. A process that is killed between the gateway and the commit tells those people twice.
- * @returns people of this portion, 0 when there is nobody left
+ * Sends people what is new as one digest, by day only and once a day, a portion at a time. A person for whom the gateway fails is passed over
+ * and tried again in the next run. A process that is killed between the gateway and the commit tells those people twice.
+ * @param cursor the same object for all portions of a run; it is reset when the run ends
+ * @returns people of this portion, 0 when the run has ended
  */
-export async function sendDigests(within: Within, gateway: DigestGateway): Promise<number> {
-  const digests = await within(choose)
+export async function sendDigests(within: Within, gateway: DigestGateway, cursor: DigestCursor = {}): Promise<number> {
+  const digests = await within((ctx) => choose(ctx, cursor.after))
   const told: (Sent & Digest)[] = []
   const waiting = [...digests]
   const lane = async () => {
@@ -125,8 +131,9 @@ export async function sendDigests(within: Within, gateway: DigestGateway): Promi
   }
   await Promise.all(Array.from({ length: atOnce }, lane))
   await within((ctx) => writeDown(ctx, told))
-  // Those refused would be chosen again at once, so a portion with a refusal is the last of this time of day.
-  return told.length === digests.length ? digests.length : 0
+  const goesOn = digests.length === mostDigests || told.length === digests.length
+  cursor.after = goesOn ? digests.at(-1)?.accountId : undefined
+  return goesOn ? digests.length : 0
 }
 
 /** Wakes these people now, whatever the hour and beside their digest, for what cannot wait. A way that fails is not tried again. */
@@ -144,19 +151,19 @@ export async function sendAtOnce(
 }
 
 /** Who has something new and has not been told today; nobody by night. */
-async function choose(ctx: Context): Promise<Digest[]> {
+async function choose(ctx: Context, after: string | undefined): Promise<Digest[]> {
   if (!mayDisturb(ctx.now)) return []
   const today = new Date(Math.floor((ctx.now.getTime() + shanghai) / day) * day - shanghai)
   return ctx.query(sql<Digest>`
     with chosen as (
       select distinct n.account_id from platform.notification n
-      where n.digested_at is null and n.read_at is null
+      where n.digested_at is null and n.read_at is null and ${after === undefined ? sql`true` : sql`n.account_id > ${after}`}
         and not exists (select from platform.notification_choice c where c.account_id = n.account_id and not c.digest)
         and not exists (select from platform.notification d where d.account_id = n.account_id and d.digested_at >= ${today})
-      limit ${mostDigests})
+      order by n.account_id limit ${mostDigests})
     select n.account_id, array_agg(n.id) as ids, (array_agg(jsonb_build_object('title', n.title, 'href', n.href) order by n.at desc))[1:20] as items
     from platform.notification n join chosen on chosen.account_id = n.account_id
-    where n.digested_at is null and n.read_at is null group by n.account_id`)
+    where n.digested_at is null and n.read_at is null group by n.account_id order by n.account_id`)
 }
 
 async function writeDown(ctx: Context, told: readonly (Sent & Digest)[]): Promise<void> {

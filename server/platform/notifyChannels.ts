@@ -1,13 +1,14 @@
 /** The ways of one person: which devices are subscribed, whether text messages are wanted, and whom neither reaches. */
+import { randomUUID } from 'node:crypto'
 import type { Context } from './context.ts'
 import { sql } from './database.ts'
 import { DomainError } from './errors.ts'
 import type { Within } from './handle.ts'
 import type { DigestGateway, Sent } from './notify.ts'
 import { isPushService, type Post, type Subscription, wake } from './notifyPush.ts'
-import type { SmsGateway } from './outgoing.ts'
 import { put } from './rows.ts'
 import type { Secrets } from './secrets.ts'
+import { isWorthRetrying, sendSms, type SmsGateway } from './sms.ts'
 
 /** Sends the digest by every way its reader has chosen. It says how many there are, never what. */
 export class Channels implements DigestGateway {
@@ -32,13 +33,19 @@ export class Channels implements DigestGateway {
       const subscription = JSON.parse(this.#secrets.open(sealed)) as Subscription
       if (!(await wake(this.#secrets, subscription, this.#contact, this.#post))) sent.gone.push(deviceId)
     })
-    if (phone !== undefined) {
-      const message = `【一公里】您有${items.length}条新提醒，请打开“一公里”查看。`
-      ways.push(this.#sms.send(this.#secrets.open(phone), message).then(() => void (sent.message = message)))
-    }
+    if (phone !== undefined) ways.push(this.#sendText(this.#secrets.open(phone), items.length, sent))
     const results = await Promise.allSettled(ways)
     if (ways.length > 0 && results.every(({ status }) => status === 'rejected')) throw new Error('no way worked')
     return sent
+  }
+
+  /** A number that the provider refuses for good is not tried again for this digest. @throws Error when a later try may succeed */
+  async #sendText(phone: string, count: number, sent: Sent): Promise<void> {
+    // The template DIGEST of contract/smstemplates.ts, which the platform may not import.
+    const text = `您有${count}条新提醒，请打开“一公里”查看。`
+    const outcome = await sendSms(this.#sms, phone, { id: randomUUID(), template: 'DIGEST', values: { count: String(count) }, text })
+    if (isWorthRetrying(outcome)) throw new Error('the text message was not sent')
+    if (outcome !== 'REFUSED') sent.message = text
   }
 }
 

@@ -5,13 +5,14 @@
  * When strange devices have asked for a number too often, its owner may still be among them, with a new phone. So nobody is refused: one long code is
  * sent, good for an hour on whatever device, and no other before it ends. Its owner has it; it is too long to be guessed however many try.
  */
-import { randomBytes, randomInt, timingSafeEqual } from 'node:crypto'
+import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { hash, verify } from '@node-rs/argon2'
 import type { Context } from './context.ts'
 import { outsideTransactions } from './transact.ts'
 import { sql } from './database.ts'
 import { DomainError } from './errors.ts'
 import type { Secrets } from './secrets.ts'
+import { noSmsLimits, type SmsLimits } from './sms.ts'
 import { attempt } from './throttle.ts'
 import { Turns } from './turns.ts'
 
@@ -94,30 +95,53 @@ export class Proofs {
   }
 
   /** Which code somebody gets. @throws DomainError TOO_MANY_ATTEMPTS */
-  async #kindFor(ctx: Context, claimant: Claimant): Promise<Kind> {
+  async #kindFor(ctx: Context, claimant: Claimant, { longCodes }: SmsLimits): Promise<Kind> {
     await this.#countNetwork(ctx, 'code', claimant)
     try {
       await this.#countNumber(ctx, 'code', claimant)
       return short
     } catch (error) {
-      if (claimant.isKnown || !(error instanceof DomainError)) throw error
+      if (claimant.isKnown || !longCodes || !(error instanceof DomainError)) throw error
       return long
     }
   }
 
+  /** Keeps the provider's interval between two codes to one number, by a row that holds no code. @throws DomainError TOO_MANY_ATTEMPTS */
+  async #keepInterval(ctx: Context, { phone }: Claimant, seconds: number): Promise<void> {
+    if (seconds === 0) return
+    const started = await ctx.find(sql`
+      insert into platform.one_time_code as last (phone_hash, code_hash, expires_at)
+      values (${this.#secrets.passing('code-interval', phone)}, '', ${new Date(ctx.now.getTime() + seconds * 1000)})
+      on conflict (phone_hash) do update set expires_at = excluded.expires_at where last.expires_at <= ${ctx.now} returning 1`)
+    if (started !== undefined) return
+    throw new DomainError('TOO_MANY_ATTEMPTS', {
+      retryAfter: seconds,
+      sentence: {
+        zh: `同一手机号${seconds}秒内只能获取一次验证码，请稍后再试。`,
+        en: `A number gets one code in ${seconds} seconds. Please try again shortly.`,
+      },
+    })
+  }
+
   /**
-   * Makes a code for this number. The same answer for unknown numbers.
+   * Makes a code for this number; the answer is the same for unknown numbers. A short code that is still valid is renewed and returned again,
+   * not replaced: the provider may refuse the second message, and the first must then still work.
    * @returns no code when the long one that was sent before is still good
    * @throws DomainError TOO_MANY_ATTEMPTS
    */
-  async makeCode(ctx: Context, claimant: Claimant): Promise<{ code: string | undefined; validSeconds: number }> {
-    const kind = await this.#kindFor(ctx, claimant)
-    const code = String(randomInt(0, 10 ** kind.digits)).padStart(kind.digits, '0')
+  async makeCode(ctx: Context, claimant: Claimant, limits = noSmsLimits): Promise<{ code: string | undefined; validSeconds: number }> {
+    await this.#keepInterval(ctx, claimant, limits.codeIntervalSeconds)
+    const kind = await this.#kindFor(ctx, claimant, limits)
     const place = this.#place(claimant, kind)
+    const valid = await ctx.find(sql<{ seed: Buffer | null }>`
+      select seed from platform.one_time_code where phone_hash = ${place} and expires_at > ${ctx.now} and attempts < ${kind.tries} for update`)
+    const seed = valid?.seed ?? randomBytes(16)
+    const derived = this.#secrets.passing('code-seed', seed.toString('hex'))
+    const code = String(derived.readBigUInt64BE(derived.length - 8) % 10n ** BigInt(kind.digits)).padStart(kind.digits, '0')
     const made = await ctx.find(sql`
-      insert into platform.one_time_code as sent (phone_hash, code_hash, expires_at, attempts)
-      values (${place}, ${this.#codeHash(claimant, code)}, ${new Date(ctx.now.getTime() + kind.seconds * 1000)}, 0)
-      on conflict (phone_hash) do update set code_hash = excluded.code_hash, expires_at = excluded.expires_at, attempts = 0
+      insert into platform.one_time_code as sent (phone_hash, code_hash, seed, expires_at, attempts)
+      values (${place}, ${this.#codeHash(claimant, code)}, ${seed}, ${new Date(ctx.now.getTime() + kind.seconds * 1000)}, 0)
+      on conflict (phone_hash) do update set code_hash = excluded.code_hash, seed = excluded.seed, expires_at = excluded.expires_at, attempts = 0
         where ${kind === short} or sent.expires_at <= ${ctx.now} or sent.attempts >= ${kind.tries}
       returning 1`)
     if (made !== undefined) return { code, validSeconds: kind.seconds }

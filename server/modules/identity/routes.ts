@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import * as contract from '#contract/identity'
 import type { Operation } from '#contract/operation'
 import { type Role, roles } from '#contract/roles'
+import { smsContent } from '#contract/smstemplates'
 import { membersWithNumber, ownCounties } from '#members'
 import { countiesOf } from '#persons'
 import {
@@ -23,6 +24,7 @@ import {
   type Services,
   sessionCookie,
   sessionDays,
+  type SmsLimits,
   sql,
   tell,
   type Within,
@@ -30,6 +32,8 @@ import {
 import { nameOfAct } from './acts.ts'
 import { changePhone, isSamePerson, openFor } from './numbers.ts'
 import { presentPost } from './posts.ts'
+
+const smsState = async (ctx: Context, { outgoing }: Services) => ((await outgoing.canSend(ctx)) ? {} : { withoutSms: true as const })
 
 async function presentMe(ctx: Context, services: Services, accountId: string, sessionId: string): Promise<z.output<typeof contract.Me>> {
   const account = await ctx.get(sql<{ name: string; subjectId: string | null; hasPassword: boolean }>`
@@ -48,6 +52,7 @@ async function presentMe(ctx: Context, services: Services, accountId: string, se
     hasPassword: account.hasPassword,
     demo: services.demo,
     zone: services.zone,
+    ...(await smsState(ctx, services)),
   }
 }
 
@@ -56,6 +61,26 @@ const knownDays = 400
 const newNumbersAnHour = 200
 /** Codes to other numbers than their own that one person may ask for. */
 const newPhonesADay = 10
+
+/** Signs a person in on the calling device, after they have proved who they are: opens the session and sets the cookies. */
+export async function startSession(
+  ctx: Context,
+  services: Services,
+  accountId: string,
+  { body, device, answer }: Pick<Call<Operation>, 'device' | 'answer'> & { body: { phone: string; deviceId: string; deviceName: string } },
+): Promise<z.output<typeof contract.Me>> {
+  const token = await services.identity.openSession(ctx, accountId, body.deviceId, body.deviceName)
+  answer.cookie(sessionCookie, token, sessionDays * 86_400)
+  answer.cookie(knownCookie, device.remember(body.phone), knownDays * 86_400)
+  const { id } = await ctx.get(sql<{ id: string }>`
+    select id from platform.session where account_id = ${accountId} and device_id = ${body.deviceId} and revoked_at is null
+    order by created_at desc, id desc limit 1`)
+  // One device, one session: the last sign-in takes the place of those before it.
+  await ctx.query(sql`
+    update platform.session set revoked_at = platform.now()
+    where account_id = ${accountId} and device_id = ${body.deviceId} and id <> ${id} and revoked_at is null`)
+  return presentMe(ctx, services, accountId, id)
+}
 
 /** Sets or removes the password and tells the owner, in case it was not them. */
 async function changePassword(ctx: Context, { identity, forget }: Services, hashed: string | null) {
@@ -84,19 +109,21 @@ export function routes(services: Services): Handled[] {
   const { identity, proofs, outgoing, demo } = services
 
   /** @throws DomainError NOT_IN_THIS_ZONE on a real intranet, where a password is the only way in; SMS_NOT_CONFIGURED without a provider */
-  async function mustHaveCodes(ctx: Context): Promise<void> {
+  async function mustHaveCodes(ctx: Context): Promise<SmsLimits> {
     if (services.zone === 'intranet' && !demo)
       throw cannot(
         'NOT_IN_THIS_ZONE',
         '内网不发短信，只用密码登录。还没有密码或忘了密码，请找运维人员领取。',
         'The intranet sends no text messages; people sign in by password. Whoever runs it hands you one.',
       )
-    if (!(await outgoing.canSend(ctx)))
+    const limits = await outgoing.limits(ctx)
+    if (limits === undefined)
       throw cannot(
         'SMS_NOT_CONFIGURED',
         '本平台尚未开通短信服务，请使用密码。首次登录或忘记密码，请向管理员领取激活码。',
         'SMS is not set up yet. Use your password. For a first sign-in or a forgotten password, ask an administrator for an activation code.',
       )
+    return limits
   }
 
   type From = Pick<Call<Operation>, 'network' | 'device'>
@@ -114,16 +141,16 @@ export function routes(services: Services): Handled[] {
    * wait in a line of their own, and no more than so many leave for one network: the answer is the same, and so is its time.
    */
   async function sendCode(ctx: Context, phone: string, from: From) {
-    await mustHaveCodes(ctx)
+    const limits = await mustHaveCodes(ctx)
     const claimant = await claim(ctx, phone, from)
-    const { code, validSeconds } = await proofs.makeCode(ctx, claimant)
+    const { code, validSeconds } = await proofs.makeCode(ctx, claimant, limits)
     // Both are asked for whatever the first says.
     const [account, [member]] = [await identity.findAccount(ctx, phone), await membersWithNumber(ctx, services.secrets, phone)]
     const isKnown = (account ?? member) !== undefined
     if (code !== undefined) {
-      const text = `【一公里】验证码 ${code}，${validSeconds / 60} 分钟内有效。`
+      const content = smsContent('CODE', { code }, { text: `验证码 ${code}，${validSeconds / 60} 分钟内有效。` })
       const leaves = isKnown || (await mayBeNew(ctx, from.network))
-      await outgoing.write(ctx, `${isKnown ? '' : 'new '}${lineOf(claimant)}`, phone, text, leaves ? validSeconds : 0)
+      await outgoing.write(ctx, `${isKnown ? '' : 'new '}${lineOf(claimant)}`, phone, content, leaves ? validSeconds : 0)
     }
     return { sent: true as const, validSeconds, ...(demo && code !== undefined ? { demoCode: code } : {}) }
   }
@@ -183,26 +210,14 @@ export function routes(services: Services): Handled[] {
   return [
     handle(contract.requestCode, (ctx, call) => sendCode(ctx, call.body.phone, call)),
     handleInSteps(contract.signIn, async (call, within) => {
-      const { body, device, answer } = call
+      const { body } = call
       if ((body.code === undefined) === (body.password === undefined)) {
         throw new DomainError('INVALID', {
           fields: [{ path: 'body.code', message: '请填写验证码或密码其中一项。 / give either the code or the password' }],
         })
       }
       const accountId = await prove(body.phone, call, body, within)
-      return within(async (ctx) => {
-        const token = await identity.openSession(ctx, accountId, body.deviceId, body.deviceName)
-        answer.cookie(sessionCookie, token, sessionDays * 86_400)
-        answer.cookie(knownCookie, device.remember(body.phone), knownDays * 86_400)
-        const { id } = await ctx.get(sql<{ id: string }>`
-          select id from platform.session where account_id = ${accountId} and device_id = ${body.deviceId} and revoked_at is null
-          order by created_at desc, id desc limit 1`)
-        // One device, one session: the last sign-in takes the place of those before it.
-        await ctx.query(sql`
-          update platform.session set revoked_at = platform.now()
-          where account_id = ${accountId} and device_id = ${body.deviceId} and id <> ${id} and revoked_at is null`)
-        return presentMe(ctx, services, accountId, id)
-      })
+      return within((ctx) => startSession(ctx, services, accountId, call))
     }),
     handle(contract.requestProof, async (ctx, call) => sendCode(ctx, await identity.phoneOf(ctx, ctx.account.id), call)),
     handleInSteps(contract.prove, async (call, within) => {
@@ -254,6 +269,7 @@ export function routes(services: Services): Handled[] {
     }),
     handle(contract.listDemoPeople, async (ctx) => ({
       zone: services.zone,
+      ...(await smsState(ctx, services)),
       items: services.demo
         ? await ctx.query(
             sql<z.output<typeof contract.DemoPerson>>`select phone, name, post, tale, story, face from identity.demo_person order by place`,

@@ -1,5 +1,6 @@
 /** Text messages: the link when a case has ended, a word when a bad review is answered. They name neither the service nor the rating: others may read a telephone. */
 import { randomBytes } from 'node:crypto'
+import { smsContent } from '#contract/smstemplates'
 import { addJob, attempt, type Context, DomainError, type Job, notify, type Projection, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { hashOfSecret } from './rate.ts'
@@ -50,8 +51,10 @@ async function sendLink(ctx: Context, services: Services, id: string): Promise<v
   const made = await ctx.find(sql`
     insert into ratings.rating (county, id, last_day, secret_hash) values (${county}, ${id}, ${served.lastDay}, ${hashOfSecret(secret)})
     on conflict do nothing returning id`)
-  const text = `【一公里】您的办件（尾号${number.slice(-4)}）已办结。评价自愿，不影响以后办事。链接请勿给别人：${services.origin()}/rate/${id}#${secret}`
-  if (made !== undefined) await services.outgoing.write(ctx, 'ratings', phone, text, daySeconds)
+  if (made === undefined) return
+  const [end, link] = [number.slice(-4), `/rate/${id}#${secret}`]
+  const text = `您的办件（尾号${end}）已办结。评价自愿，不影响以后办事。链接请勿给别人：${services.origin()}${link}`
+  await services.outgoing.write(ctx, 'ratings', phone, smsContent('CASE_CLOSED', { number: end }, { text, link }), daySeconds)
 }
 
 const sendLinks = (services: Services): Job => ({
@@ -76,7 +79,7 @@ const tellAnswer = (services: Services): Job => ({
         ctx,
         'ratings',
         phone,
-        `【一公里】您的办件（尾号${end}）有新消息，请用上一条短信里的链接查看。`,
+        smsContent('CASE_NEWS', { number: end }, { text: `您的办件（尾号${end}）有新消息，请用上一条短信里的链接查看。` }),
         daySeconds,
       )
     const accounts = await ctx.query(
