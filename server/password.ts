@@ -1,6 +1,7 @@
 /**
- * `ZONE=intranet npm run password -- 13…`: the intranet sends no text messages, so whoever runs it hands a person their first password, or a new
- * one for one that is forgotten. It is on record, and the person and those who guard the posts are told.
+ * `npm run password -- 13…` (with `ZONE=intranet` on the intranet): the operator gives a person a first password, or a new one. It is the way back
+ * without SMS when no two administrators can sign in to reset the account. It is audited, and the person, security administrators and auditors
+ * are notified.
  */
 import { randomInt, randomUUID } from 'node:crypto'
 import { hashPassword, type House, readConfig, sql, tell, transact } from '#platform'
@@ -49,8 +50,6 @@ export async function handOutPassword({ jobsPool, services }: House, phone: stri
 if (import.meta.main) {
   try {
     const config = readConfig(process.env)
-    if (config.zone !== 'intranet')
-      throw new Error('只用于内网（ZONE=intranet）；外网用短信验证码登录 / for ZONE=intranet only; outside, people sign in by text message')
     const place = await useDatabase(config)
     try {
       const house = await openYigongli(config, place.url)
