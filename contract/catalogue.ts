@@ -1,8 +1,9 @@
 /** Keeping the catalogue of items 事项目录: its versions, and the workbook in which it is amended. What residents read of it is in services.ts. */
 import { z } from 'zod'
+import { matters } from './agencies.ts'
 import { operation } from './operation.ts'
 import { itemFilters } from './services.ts'
-import { Day, idParams, line, Sentence } from './words.ts'
+import { Day, idParams, line, Sentence, text } from './words.ts'
 
 /** Of one request; a longer workbook goes in parts. */
 export const mostItems = 100
@@ -26,6 +27,31 @@ const Verdict = z.object({
   faults: z.array(z.object({ part: Part, line: z.int(), column: z.string(), says: Sentence })),
 })
 
+const Limit = z.strictObject({ n: z.int().min(1).max(366), unit: z.enum(['workingDays', 'days']) })
+const Lines = z.array(line(500)).max(50)
+
+/** What one row of a flat list says of an item. `status`, `type`, `category` and `level` are keys of the words in `#procedures/services`. */
+export const ItemSummary = z.strictObject({
+  name: line(500),
+  status: line(40),
+  basicCode: text(500).trim(),
+  about: text(500).trim(),
+  type: line(40),
+  category: line(40),
+  matter: z.enum(matters),
+  level: line(40),
+  statutory: Limit,
+  /** Null: decided on the spot. */
+  promised: Limit.nullable(),
+  conditions: Lines,
+  papers: Lines,
+  /** In 分. */
+  feeFen: z.int().min(0).max(999_999_999),
+  /** Titles without 《》; an article follows after a space. */
+  basis: z.array(line(4000)).max(50),
+})
+export type ItemSummary = z.output<typeof ItemSummary>
+
 export const getItemRecord = operation({
   id: 'services.getItemRecord',
   method: 'GET',
@@ -44,6 +70,8 @@ export const getItemRecord = operation({
     versions: z.array(z.object({ version: z.int(), from: Day, source: z.string().nullable(), difference: z.array(Sentence) })),
     /** The latest version, as it would be sent back. */
     rows: z.array(Row),
+    /** The latest version, for `putItem`. */
+    summary: ItemSummary,
   }),
   fails: ['NOT_FOUND'],
 })

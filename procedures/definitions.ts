@@ -123,8 +123,8 @@ export const written: readonly Procedure[] = [
 /** Every kind of case. One stands for all service items, and one for all things in life: a single one of them is found by `findProcedure`. */
 export const procedures: readonly Procedure<Carried>[] = [...written, ...kinds].map(compile)
 
-export { findItem, findLife, holdItems, itemsOn, livesOn, versionsOf } from './services/held.ts'
-export { heldAmong, lintItem, lintTogether } from './services/itemLint.ts'
+export { addHeldItems, findItem, findLife, holdItems, isPartOfLife, itemsOn, livesOn, versionsOf } from './services/held.ts'
+export { heldAmong, isCatchAll, lintItem, lintTogether } from './services/itemLint.ts'
 
 const compiled = procedures.slice(0, written.length)
 

@@ -8,12 +8,19 @@ import { compile } from '../conditions.ts'
 import { type Procedure, say } from '../procedure.ts'
 import { examplesOf } from './catalogue/examples.ts'
 import { writtenItems } from './catalogue/index.ts'
+import { outsideYunnan } from './catalogue/otherProvinces.ts'
 import type { Item, Written } from './item.ts'
 import { type Life, lives, partsOf, procedureOfLife } from './life.ts'
 import { pastCodeOf, procedureOfPast } from './pastCase.ts'
 import { procedureOf } from './service.ts'
 
-const first = (written: Written): Item => ({ ...written, version: 1, from: '2020-01-01', status: 'IN_USE' })
+const yunnan = '53'
+let heldProvince = yunnan
+
+function first(written: Written): Item {
+  const item: Item = { ...written, version: 1, from: '2020-01-01', status: 'IN_USE' }
+  return heldProvince === yunnan ? item : outsideYunnan(item)
+}
 
 let shipped: ReadonlyMap<string, Item> | undefined
 const shippedItems = (): ReadonlyMap<string, Item> =>
@@ -30,14 +37,26 @@ const made = new Map<string, Procedure<Carried>>()
 const onDays = new Map<string, readonly Item[]>()
 const mostDays = 4
 
-/** Takes the place of all that were held before. @param versions every one that was published */
-export function holdItems(versions: readonly Item[]): void {
+/**
+ * Takes the place of all that were held before.
+ * @param versions every one that was published
+ * @param province the first two digits of the served area's code
+ */
+export function holdItems(versions: readonly Item[], province = yunnan): void {
+  if (province !== heldProvince) shipped = undefined
+  heldProvince = province
   later = Map.groupBy(
     versions.toSorted((a, b) => a.version - b.version),
     ({ code }) => code,
   )
   made.clear()
   onDays.clear()
+}
+
+/** Adds versions to those that are held. */
+export function addHeldItems(versions: readonly Item[]): void {
+  const all = new Map([...[...later.values()].flat(), ...versions].map((item) => [`${item.code} ${item.version}`, item]))
+  holdItems([...all.values()], heldProvince)
 }
 
 /** The first one first; empty for a code that no item has. */
@@ -61,7 +80,9 @@ export function itemsOn(day: string): readonly Item[] {
 export const findItem = (procedureCode: string, version?: number): Item | undefined =>
   procedureCode.startsWith('service.') ? chosen(versionsOf(procedureCode.slice('service.'.length)), version) : undefined
 
-/** Versions of items begin tomorrow at the earliest, so the number of one under which cases run never changes. */
+export const isPartOfLife = (itemCode: string): boolean => lives.some(({ items }) => items.includes(itemCode))
+
+/** Versions of its items begin tomorrow at the earliest, so the number of one under which cases run never changes. */
 function versionsOfLife({ items, ...life }: (typeof lives)[number]): Life[] {
   const days = [...new Set(items.flatMap((code) => versionsOf(code).map(({ from }) => from)))].toSorted()
   return days.map((from, n) => {

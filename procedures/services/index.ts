@@ -5,7 +5,7 @@ export { daysOf, type Life, papersOf, type Part } from './life.ts'
 export { faultAt, pastCodeOf, pastColumns, type PastFault, pastIn, type PastRow, plainFormer, repeatedIn } from './pastCase.ts'
 export { cited } from './application.ts'
 export { additionOf, differenceOf } from './itemDifference.ts'
-export { codeElement, entriesOf, factsOf, inOneLine, nameOf, partNames, parts, saidOf } from './itemElements.ts'
+export { codeElement, entriesOf, factsOf, inOneLine, limitInWords, nameOf, partNames, parts, saidOf } from './itemElements.ts'
 export {
   byItem,
   columnsOf,
@@ -20,4 +20,5 @@ export {
   rowsOfPart,
   whatMayStand,
 } from './itemSheet.ts'
+export { applyChanges, type ItemChanges, summaryOf } from './itemSummary.ts'
 export { mendingSteps } from './mending.ts'

@@ -18,7 +18,8 @@ const reserved = new Set(
     ' ',
   ),
 )
-const catchAll = /其他.{0,8}(材料|证明|文件|资料)|(相关|有关)材料$|等材料$/
+/** Whether the name of a paper is a catch-all, such as 其他相关材料. */
+export const isCatchAll = (name: string): boolean => /其他.{0,8}(材料|证明|文件|资料)|(相关|有关)材料$|等材料$/.test(name)
 const mostSituations = 5
 
 /** @param held keys and names of papers that some department is known to hold, from the rest of the catalogue */
@@ -55,7 +56,7 @@ export function lintItem(item: Item, held: ReadonlySet<string> = new Set()): Ite
     const fault = (holds: boolean, element: string, zh: string, en: string) =>
       unless(holds, 'papers', `材料“${name.zh}”${zh}`, `The paper “${name.en}” ${en}`, `${n}.${element}`)
     fault(isLaidDown(law), 'basis', '没有法律依据', 'has no legal basis')
-    fault(!catchAll.test(name.zh), 'name', '是兜底条款，请逐项写明', 'is a catch-all; name each paper')
+    fault(!isCatchAll(name.zh), 'name', '是兜底条款，请逐项写明', 'is a catch-all; name each paper')
     fault(
       heldBy !== undefined || !(held.has(key) || held.has(name.zh)),
       'heldBy',

@@ -20,8 +20,20 @@ export {
   successorOf,
 } from './nodes.ts'
 export { areaOf, listAnswering, type Office, officesFor, sayOfAgencies } from './read.ts'
-export { assertServed, findCatalogueKeeper, findServedArea, findTopArea, getServedArea } from './servedArea.ts'
-export { findStandIn, isAgencyPath, isStaffed, receiverOf } from './staffing.ts'
+export { assertServed, findCatalogueKeeper, findServedArea, findTopArea } from './servedArea.ts'
+export { findStandIn, isStaffed, receiverOf, staffOf } from './staffing.ts'
+export { getBounds } from './bounds.ts'
+export {
+  type AgencyDetails,
+  type AgencyRecord,
+  assignMatter,
+  closeUnusedAgency,
+  findMattersProblem,
+  listAgencyRecords,
+  lockAgencies,
+  writeAgency,
+} from './save.ts'
+export { provideRegisterSync, syncRegister } from './syncRegister.ts'
 
 export const agencies: Module = {
   name: 'agencies',

@@ -35,7 +35,7 @@ export const andSucceeded = (id: string) =>
   sql<string[]>`(${id}::uuid || array(select g.id from agencies.agency g where g.successor_id = ${id}))`
 
 /** The path of all those to whom a place speaks: a department of a government speaks to the offices and stations below that government. */
-export const reachOf = (path: string): string => path.replace(/(?<=\/)d\d{1,2}\/$/, '')
+export const reachOf = (path: string): string => path.replace(/(?<=\/)d\d{1,6}\/$/, '')
 
 /** SQL: the everyday name of a party organisation or an agency. */
 export const placeName = (id: RawBuilder<unknown>) =>

@@ -52,7 +52,8 @@ export async function get(ctx: Context, id: string): Promise<ReturnsOf<typeof co
 /** What agencies say of themselves, as their register has it. */
 export const sayOfAgencies = (ctx: Context, cards: readonly Pick<Agency, 'id' | 'name' | 'address' | 'phone' | 'hours'>[]) =>
   ctx.query(sql`
-    update agencies.agency g set name = c.name, address = c.address, phone = c.phone, hours = c.hours
+    update agencies.agency g set name = c.name, address = c.address, phone = c.phone, hours = c.hours,
+      version = g.version + ((g.name, g.address, g.phone, g.hours) <> (c.name, c.address, c.phone, c.hours))::int
     from ${relation('agencies.agency', cards)} c where g.id = c.id`)
 
 /** An office that answers for something in a place. */

@@ -1,7 +1,12 @@
 import * as contract from '#contract/agencies'
+import * as directory from '#contract/directory'
+import { assertTopOrganisation } from '#organisations'
 import { type Context, DomainError, done, handle, type Handled, type Node, type Services, sql, wrong } from '#platform'
+import { getBounds, putBounds } from './bounds.ts'
 import { closeAgency } from './close.ts'
 import { find, get, listAnswering } from './read.ts'
+import { assignMatter, putAgency } from './save.ts'
+import { findCatalogueKeeper, findServedArea } from './servedArea.ts'
 
 /** Who answers for a matter in the place of this agency. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
 async function charge(ctx: Context, node: Node, matter: string, answeredBy: string) {
@@ -15,9 +20,7 @@ async function charge(ctx: Context, node: Node, matter: string, answeredBy: stri
     sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${here.areaCode} and closed_on is null`,
   )
   if (there === undefined) throw wrong('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
-  await ctx.query(sql`
-    insert into agencies.charge (area_code, matter, agency_id) values (${here.areaCode}, ${matter}, ${answeredBy})
-    on conflict (area_code, matter) do update set agency_id = excluded.agency_id`)
+  await assignMatter(ctx, here.areaCode, matter, answeredBy)
   ctx.happened('agencies.agency.charged', node, node.id)
   return get(ctx, node.id)
 }
@@ -27,4 +30,19 @@ export const routes = (services: Services): Handled[] => [
   handle(contract.getAgency, (ctx, { params }) => get(ctx, params.agencyId)),
   handle(contract.putCharge, (ctx, { node, params, body }) => charge(ctx, node, params.matter, body.answeredBy)),
   handle(contract.closeAgency, (ctx, { node, body }) => done(closeAgency(ctx, services, node, body))),
+  handle(directory.getServedArea, async (ctx) => {
+    const area = await findServedArea(ctx)
+    return {
+      area: area === undefined ? null : { ...area, bounds: await getBounds(ctx, area.code) },
+      catalogueKeeperId: (await findCatalogueKeeper(ctx))?.id ?? null,
+    }
+  }),
+  handle(directory.putServedBounds, (ctx, { node, body }) => {
+    assertTopOrganisation(node)
+    return done(putBounds(ctx, node, body))
+  }),
+  handle(directory.putAgency, (ctx, { node, params, body }) => {
+    assertTopOrganisation(node)
+    return done(putAgency(ctx, services, params.agencyId, body))
+  }),
 ]

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto'
 import { matters } from '#contract/agencies'
 import type { areaLevels } from '#contract/areas'
 import { type Context, idOf, insert, sql } from '#platform'
+import { syncRegister } from './syncRegister.ts'
 
 type Level = (typeof areaLevels)[number]
 type Matter = (typeof matters)[number]
@@ -112,4 +113,5 @@ export async function seed(ctx: Context): Promise<void> {
   await ctx.query(sql`${insert('agencies.agency', agencies)} on conflict do nothing`)
   const charges = rows.flatMap(({ areaCode, matter, id }) => (matter === null ? [] : { areaCode, matter, agencyId: id }))
   await ctx.query(sql`${insert('agencies.charge', charges)} on conflict do nothing`)
+  await syncRegister(ctx, [])
 }

@@ -4,7 +4,7 @@ import { type Context, type Hands, isOneOf, type RawBuilder, sql } from '#platfo
 import type { Office } from './read.ts'
 
 /** Whether a materialised path is that of an agency and not of a party organisation. */
-export const isAgencyPath = (path: string): boolean => path.includes('/gov/')
+const isAgencyPath = (path: string): boolean => path.includes('/gov/')
 
 /** SQL: `from` and `where` for the current heads and case officers `staff` of an agency, with their accounts `a`. */
 export const staffOf = (agencyId: RawBuilder<unknown>): RawBuilder<unknown> => sql`

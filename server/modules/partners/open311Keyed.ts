@@ -1,4 +1,5 @@
 /** GeoReport v2 with a key: a request is an order, and FixMyStreet's updates follow and answer the partner's own orders. */
+import { assertServed, findServedArea } from '#agencies'
 import type * as contract from '#contract/georeport'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { OrderNumber } from '#contract/partners'
@@ -38,6 +39,8 @@ function attributeOf(sent: Filed, code: 'township' | 'external_id'): string | un
 export async function postRequest(ctx: Context, services: Services, origin: string, sent: Filed) {
   const partner = await partnerOf(ctx, sent.api_key)
   const county = await countyOf(ctx, sent)
+  const served = await findServedArea(ctx)
+  if (served?.code.startsWith(county) === false) assertServed(served, `${county}000000`, 'INVALID')
   const { service_code: category, lat, long } = sent
   if (!category) throw missing('service_code')
   if (categoryOf(category).code !== category) throw unknown('service_code')

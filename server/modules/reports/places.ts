@@ -1,5 +1,5 @@
 /** Where a report is, who answers there, and how much of its place is said in public. */
-import { agencyId, findPlaces, findStandIn, type Office, officesFor } from '#agencies'
+import { agencyId, assertServed, findPlaces, findServedArea, findStandIn, getBounds, type Office, officesFor } from '#agencies'
 import { leadsPlace } from '#cases'
 import { isAgency } from '#contract/roles'
 import { type Context, type Node, type RawBuilder, sql, wrong } from '#platform'
@@ -18,27 +18,36 @@ export const townshipOf = (area: string): string => `${area.slice(0, 9)}000`
 /** The last three digits of a community's code are 001 to 199, of a village's 200 to 399. Source: 统计用区划代码编制规则. */
 export const isCommunity = (area: string): boolean => /^\d{9}(?!000)[01]/.test(area)
 
-/** The box around Yunnan. */
-const isInProvince = ([east, north]: Spot): boolean => east > 97.4 && east < 106.3 && north > 21 && north < 29.4
+const spotOutside = (served: string) =>
+  wrong(
+    'INVALID',
+    'body.spot',
+    `该位置不在本平台的服务范围（${served}）内。请重新选择地点；其他地区的问题请拨打当地12345。`,
+    `This place is outside the area that the platform serves (${served}). Choose another, or call 12345 there.`,
+  )
+
+/** @throws DomainError INVALID for an area code or coordinates outside the served area */
+async function assertServedPlace(ctx: Context, areaCode: string | undefined, spot?: Spot): Promise<void> {
+  const served = await findServedArea(ctx)
+  if (served === undefined) return
+  if (areaCode !== undefined) assertServed(served, areaCode, 'INVALID')
+  if (spot === undefined) return
+  const [[longitude, latitude], { west, east, south, north }] = [spot, await getBounds(ctx, served.code)]
+  if (!(longitude > west && longitude < east && latitude > south && latitude < north)) throw spotOutside(served.name)
+}
 
 /**
  * What somebody chose from the list holds, also on a border and where a spot says otherwise; without it the grid around the spot says where it is.
  * @param within only grids of this area
- * @returns undefined where neither names a township or village @throws DomainError INVALID for a spot outside the province
+ * @returns undefined where neither names a township or village @throws DomainError INVALID for a place outside the served area
  */
 export async function findArea(
   ctx: Context,
   { areaCode, spot }: { areaCode?: string | undefined; spot?: Spot | undefined },
   within?: string,
 ): Promise<Area | undefined> {
-  if (spot !== undefined && !isInProvince(spot))
-    throw wrong(
-      'INVALID',
-      'body.spot',
-      '这个位置不在本省。请重新选地点；省外的事请打当地12345。',
-      'This place is outside the province. Choose another, or ring 12345 there.',
-    )
   const code = areaCode ?? (spot && (await findGrid(ctx, spot, within))?.areaCode)
+  await assertServedPlace(ctx, code, spot)
   return ctx.find(
     sql<Area>`select code, short_name as name from areas.area where code = ${code ?? ''} and level in ('TOWNSHIP', 'VILLAGE')`,
   )

@@ -2,10 +2,11 @@
 import { findCatalogueKeeper } from '#agencies'
 import * as contract from '#contract/catalogue'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { cannot, type Context, hashOf, inTurn, mustAgree, type Node, sentAgain, type Services, sql, wrong } from '#platform'
+import { cannot, type Context, hashOf, mustAgree, type Node, sentAgain, type Services, sql, wrong } from '#platform'
 import { heldAmong, itemsOn, lintItem, lintTogether, versionsOf } from '#procedures/definitions'
 import { additionOf, byItem, differenceOf, type Fault, faultInWords, type Item, itemIn, type ItemRow, placeOf } from '#procedures/services'
 import { addDays, dayOf, type Sentence } from '#rules'
+import { lockCatalogue } from './editItems.ts'
 
 type Input = BodyOf<typeof contract.putAmendment>
 type Verdict = ReturnsOf<typeof contract.tryAmendment>['verdicts'][number]
@@ -93,7 +94,7 @@ export async function putAmendment(
   input: Input,
 ): Promise<ReturnsOf<typeof contract.putAmendment>> {
   await mustKeep(ctx, node)
-  await inTurn(ctx, 'amending the catalogue')
+  await lockCatalogue(ctx)
   const hash = hashOf(input)
   const before = await ctx.query(sql<{ code: string; version: number; hash: Buffer }>`
     select code, version, content_hash as hash from services.version where amendment_id = ${id} order by code`)

@@ -9,12 +9,15 @@ import { ofHomeVisits, roundToGo } from './round.ts'
 import { routes } from './routes.ts'
 import { keepHeld } from './versions.ts'
 
+export { getServiceReadiness } from './directory.ts'
+export { findItemVersion, itemPlanner, listLatestItems, lockCatalogue, nextVersion, writeItems } from './editItems.ts'
 export { common as commonItems, latestOf } from './find.ts'
 
 export const services: Module = {
   name: 'services',
   tables: [
     { table: 'services.version', placement: 'reference', open: 'no persons but who asked for it, in office' },
+    { table: 'services.catalogue_confirmation', placement: 'reference', open: 'no persons but who confirmed it, in office' },
     { table: 'services.past_sheet', placement: 'reference', open: 'no persons but who brought it in, in office' },
   ],
   whileOpen: keepHeld,

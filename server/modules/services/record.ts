@@ -15,6 +15,7 @@ import {
   parts,
   rowsOf,
   saidOf,
+  summaryOf,
 } from '#procedures/services'
 import { dayOf } from '#rules'
 
@@ -50,5 +51,6 @@ export async function recordOf(ctx: Context, procedureCode: string, withExamples
       }))
       .toReversed(),
     rows: rowsOf(latest),
+    summary: summaryOf(latest),
   }
 }

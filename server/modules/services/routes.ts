@@ -1,10 +1,14 @@
 import { guide } from '#cases'
 import * as catalogue from '#contract/catalogue'
+import * as directory from '#contract/directory'
 import * as past from '#contract/past'
 import * as contract from '#contract/services'
-import { handle, type Handled, handleReading, type Services } from '#platform'
+import { assertTopOrganisation } from '#organisations'
+import { done, handle, type Handled, handleReading, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { putAmendment, tryAmendment } from './amend.ts'
+import { getServiceReadiness, listDirectory } from './directory.ts'
+import { confirmCatalogue, putItem } from './editItems.ts'
 import { pageIn, rowsAhead, rowsOn, search } from './find.ts'
 import { guideOf } from './guide.ts'
 import { listPastSheets, putPastCases, undoPastSheet } from './pastCases.ts'
@@ -29,6 +33,22 @@ export const routes = (services: Services): Handled[] => [
   handle(catalogue.putAmendment, (ctx, { node, params, body }) => {
     holdAgain(ctx, services)
     return putAmendment(ctx, services, node, params.amendmentId, body)
+  }),
+  handle(directory.listDirectory, (ctx, { node, query }) => {
+    assertTopOrganisation(node)
+    return listDirectory(ctx, query)
+  }),
+  handle(directory.getServiceReadiness, (ctx, { node }) => {
+    assertTopOrganisation(node)
+    return getServiceReadiness(ctx)
+  }),
+  handle(directory.putItem, (ctx, { node, params, body }) => {
+    assertTopOrganisation(node)
+    return putItem(ctx, services, node, params.code, body)
+  }),
+  handle(directory.confirmCatalogue, (ctx, { node }) => {
+    assertTopOrganisation(node)
+    return done(confirmCatalogue(ctx, node))
   }),
   handle(past.putPastCases, async (ctx, { node, params, body }) => ({
     verdicts: await putPastCases(ctx, services, node, params.batchId, body),

@@ -10,6 +10,7 @@ import { useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useToday } from '../field/today.ts'
 import { Answer } from '../frame/Answer.tsx'
+import { useMay } from '../frame/may.ts'
 import { Facts } from '../list/Facts.tsx'
 import { Mark } from '../list/Mark.tsx'
 import { Amending } from './Amending.tsx'
@@ -80,9 +81,10 @@ export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: stri
 
 function Ways({ code, isOffered }: { code: string; isOffered: boolean }) {
   const t = useT()
+  const handlesCases = useMay()('handle:case')
   return (
     <p className="buttons">
-      {isOffered && <Link href={`/cases?new=${code}`}>{t('catalogue.apply')}</Link>}
+      {isOffered && handlesCases && <Link href={`/cases?new=${code}`}>{t('catalogue.apply')}</Link>}
       <a href={`/services/${code}`} target="_blank" rel="noreferrer">
         {t('catalogue.guide')}
       </a>

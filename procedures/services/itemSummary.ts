@@ -1,0 +1,122 @@
+/** An item as one row of a 政务服务事项清单, and the way between such a row and the whole item. */
+import type { ItemSummary } from '#contract/catalogue'
+import type { Sentence } from '#rules'
+import type { categories } from './catalogue/categories.ts'
+import type { Item, Limit, Matter, Paper } from './item.ts'
+
+/** Fields that are undefined keep their value. */
+export type ItemChanges = { [Key in keyof ItemSummary]?: ItemSummary[Key] | undefined } & { name: string }
+
+/** The basis of an item whose list names none. */
+const localListBasis = '本级政务服务事项清单'
+
+/** The limit of a licence. Source: 行政许可法 42. */
+const usualLimit: Limit = { n: 20, unit: 'workingDays' }
+
+const categoriesByMatter: Partial<Record<Matter, (typeof categories)[number]>> = {
+  CIVIL_AFFAIRS: 'HARDSHIP',
+  DISABILITY: 'DISABILITY',
+  LABOUR: 'JOBS',
+  HEALTH_INSURANCE: 'HEALTH_INSURANCE',
+  HEALTH: 'PUBLIC_HEALTH',
+  EDUCATION: 'SCHOOL',
+  HOUSING: 'HOUSING_HELP',
+  AGRICULTURE: 'FARM_SUBSIDIES',
+  LAND: 'LAND_USE',
+  POLICE: 'HOUSEHOLD',
+  JUSTICE: 'LEGAL_AID',
+  VETERANS: 'VETERANS',
+  MARKET: 'SHOPS',
+  EMERGENCY: 'SAFETY',
+  FINANCE: 'FARM_SUBSIDIES',
+  URBAN: 'STREETS',
+  TRANSPORT: 'HAULAGE',
+  WATER: 'WATER',
+  ENVIRONMENT: 'ENVIRONMENT',
+}
+
+export const summaryOf = (item: Item): ItemSummary => ({
+  name: item.name.zh,
+  status: item.status,
+  basicCode: item.basicCode ?? '',
+  about: item.about.zh,
+  type: item.type,
+  category: item.category,
+  matter: item.matter,
+  level: item.level,
+  statutory: item.statutory,
+  promised: item.promised ?? null,
+  conditions: item.conditions.map(({ says }) => says.zh),
+  papers: item.papers.map(({ name }) => name.zh),
+  feeFen: item.fee?.fen ?? 0,
+  basis: [...item.basis],
+})
+
+/** Text that has not changed keeps its English; new text stands for both languages. */
+const toSentence = (zh: string, before?: Sentence): Sentence => (before?.zh === zh ? before : { zh, en: zh })
+
+const inDays = ({ n, unit }: Limit): number => (unit === 'days' ? n : (n * 7) / 5)
+
+/** A limit that is not given yields to the one that is, since the promised one may not be longer than the statutory one. */
+function mergeLimits(before: Item | undefined, changes: ItemChanges): { statutory: Limit; promised: Limit | null } {
+  const statutory = changes.statutory ?? before?.statutory ?? usualLimit
+  const kept = before === undefined ? statutory : (before.promised ?? null)
+  const promised = changes.promised === undefined ? kept : changes.promised
+  if (promised === null || inDays(promised) <= inDays(statutory)) return { statutory, promised }
+  if (changes.promised === undefined) return { statutory, promised: statutory }
+  return { statutory: changes.statutory ?? promised, promised }
+}
+
+/**
+ * The item after these changes, with the version and first day that it had. Questions, results and all else that a row cannot say are kept.
+ * The result has not been checked: `lintItem` comes next.
+ * @param before undefined for a new item, which gets defaults
+ * @param paperFor key and holder of a paper that the item did not have
+ */
+export function applyChanges(
+  code: string,
+  before: Item | undefined,
+  changes: ItemChanges,
+  paperFor: (name: string) => Pick<Paper, 'key' | 'heldBy'>,
+): Item {
+  const { basicCode: oldCode, promised: _promised, fee, links, byPromise, situations = {}, ...rest }: Partial<Item> = before ?? {}
+  const given = changes.basis ?? before?.basis ?? []
+  const basis = given.length === 0 ? [localListBasis] : given
+  const cite = (law = '') => (basis.some((title) => title.split(' ')[0] === law.split(' ')[0]) ? law : (basis[0] ?? ''))
+  const papers = (changes.papers ?? before?.papers.map(({ name }) => name.zh) ?? []).map((name): Paper => {
+    const known = before?.papers.find((paper) => paper.name.zh === name)
+    return { ...(known ?? { ...paperFor(name), name: toSentence(name) }), basis: cite(known?.basis) }
+  })
+  const conditions = (changes.conditions ?? before?.conditions.map(({ says }) => says.zh) ?? []).map((text) => {
+    const known = before?.conditions.find(({ says }) => says.zh === text)
+    return { says: toSentence(text, known?.says), basis: cite(known?.basis) }
+  })
+  const usedSituations = Object.entries(situations).filter(([key]) => papers.some(({ when }) => when === key))
+  const { statutory, promised } = mergeLimits(before, changes)
+  const matter = changes.matter ?? before?.matter ?? 'ANY'
+  const basicCode = changes.basicCode ?? oldCode
+  const fen = changes.feeFen ?? fee?.fen ?? 0
+  return {
+    version: 0,
+    from: '',
+    deliveries: ['ELECTRONIC', 'WINDOW'],
+    trips: { before: 0, now: 0 },
+    ...rest,
+    code,
+    name: toSentence(changes.name, before?.name),
+    about: toSentence((changes.about ?? before?.about.zh) || `申请办理${changes.name}。`, before?.about),
+    status: (changes.status ?? before?.status ?? 'IN_USE') as Item['status'],
+    type: (changes.type ?? before?.type ?? 'PUBLIC_SERVICE') as Item['type'],
+    level: (changes.level ?? before?.level ?? 'COUNTY') as Item['level'],
+    category: changes.category ?? before?.category ?? categoriesByMatter[matter] ?? 'PROOFS',
+    matter,
+    basis,
+    conditions,
+    papers,
+    statutory,
+    ...(basicCode && { basicCode }),
+    ...(promised && { promised, ...(links && { links }), ...(byPromise && { byPromise }) }),
+    ...(fen > 0 && { fee: { fen, basis: cite(fee?.basis) } }),
+    ...(usedSituations.length > 0 && { situations: Object.fromEntries(usedSituations) }),
+  }
+}

@@ -1,0 +1,13 @@
+/** The register of stations has an entry for each agency. It is a later module, so it hands down the function that updates them. */
+import type { Context } from '#platform'
+
+type Sync = (ctx: Context, changedIds: readonly string[]) => Promise<void>
+
+let provided: Sync | undefined
+
+export function provideRegisterSync(sync: Sync): void {
+  provided = sync
+}
+
+/** Adds the entries that are missing, and copies the name and contact data of the changed agencies into theirs. */
+export const syncRegister: Sync = async (ctx, changedIds) => provided?.(ctx, changedIds)

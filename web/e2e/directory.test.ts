@@ -1,0 +1,51 @@
+/** The top administrator maintains agencies and items on the console. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type Faces, looked, openFaces } from './faces.ts'
+
+let faces: Faces
+
+beforeAll(async () => {
+  faces = await openFaces()
+})
+afterAll(() => faces.close())
+
+test('the directory shows who stands in for an office without staff, and an agency is renamed and added', async () => {
+  const page = await faces.openAs('王海燕', `/console/directory?q=${encodeURIComponent('金平县')}`, { size: 'console' })
+  const row = page.getByRole('row', { name: /金平县水务局/ })
+  expect(await row.innerText()).toMatch(/由金平县.+代办/)
+  await looked(page, 'directory')
+  await row.getByText('金平县水务局').click()
+  await page.getByLabel('机构名称').fill('金平县水利局')
+  await looked(page, 'directory-edit')
+  await page.getByRole('button', { name: '保存' }).click()
+  await page.getByRole('row', { name: /金平县水利局/ }).waitFor()
+
+  await page.getByRole('button', { name: '新增机构' }).click()
+  await page.getByLabel('机构名称').fill('金平县气象局')
+  await page.getByLabel('所在地区').fill('金平县')
+  await page.getByTitle('红河州 金平县').click()
+  await page.getByRole('button', { name: '保存' }).click()
+  await page.getByRole('row', { name: /金平县气象局/ }).waitFor()
+
+  await page.getByRole('button', { name: '服务范围' }).click()
+  await page.getByLabel('西界（东经）').fill('97.5')
+  await page.getByRole('button', { name: '保存' }).click()
+  await page.getByLabel('西界（东经）').waitFor({ state: 'detached' })
+})
+
+test('an item is added and changed, and the catalogue is confirmed', async () => {
+  const page = await faces.openAs('王海燕', `/console/items?q=${encodeURIComponent('农具借用')}`, { size: 'console' })
+  await page.getByRole('button', { name: '新增事项' }).click()
+  await page.getByLabel('事项名称').fill('农具借用')
+  await page.getByLabel('申请材料（选填）').fill('借用申请')
+  await looked(page, 'items-add')
+  await page.getByRole('button', { name: '保存' }).click()
+  await page.getByRole('button', { name: '编辑事项' }).click()
+  await page.getByLabel('即办件（当场办结）').check()
+  await page.getByRole('button', { name: '保存' }).click()
+  await page.getByText(/不再有承诺时限/).waitFor()
+  await looked(page, 'items')
+  const confirm = page.getByRole('button', { name: '确认目录' })
+  await confirm.click()
+  await confirm.waitFor({ state: 'detached' })
+})
