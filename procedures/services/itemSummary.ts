@@ -1,8 +1,19 @@
 /** An item as one row of a 政务服务事项清单, and the way between such a row and the whole item. */
-import type { ItemSummary } from '#contract/catalogue'
 import type { Sentence } from '#rules'
 import type { categories } from './catalogue/categories.ts'
 import type { Item, Limit, Matter, Paper } from './item.ts'
+
+/** As `ItemSummary` in contract/catalogue.ts, which procedures may not import. */
+interface ItemSummary extends Record<'name' | 'status' | 'basicCode' | 'about' | 'type' | 'category' | 'level', string> {
+  matter: Matter
+  statutory: Limit
+  /** Null: decided on the spot. */
+  promised: Limit | null
+  conditions: string[]
+  papers: string[]
+  feeFen: number
+  basis: string[]
+}
 
 /** Fields that are undefined keep their value. */
 export type ItemChanges = { [Key in keyof ItemSummary]?: ItemSummary[Key] | undefined } & { name: string }

@@ -77,6 +77,9 @@ test('with no staff anywhere a case waits with a task, then follows the staff fr
   expect((await read(id)).notice?.zh).toBe(`本环节由长沙县政务服务管理局代${centre}办理。`)
   expect(await admin.call(getServiceReadiness, { params })).toMatchObject({ reportsHaveReceiver: true, applicationsHaveReceiver: true })
 
+  const { offices } = await resident.call(getItem, { params: { code: 'service.local-proof' }, query: { area: village.code } })
+  expect(offices, 'the guide').toMatchObject([{ name: '长沙县政务服务管理局', receives: true, decides: true }])
+
   const civil = await deskAt(app, '杨民政', county, 'CIVIL_AFFAIRS')
   await bureau.take(id, 'accept')
   expect(await holders(id)).toEqual(['长沙县民政局'])
@@ -138,10 +141,11 @@ test('reports and applications from outside the served area are refused with the
     body: { name: '市民应用', kind: 'APP' as const, webhook: '' },
   }
   const key = (await head.person.call(putPartner, partner)).keys?.key ?? ''
-  for (const place of [
+  const places: Record<string, string>[] = [
     { jurisdiction_id: '430181', address_string: '路口' },
     { jurisdiction_id: '430121', lat: '29.1', long: '110.5' },
-  ]) {
+  ]
+  for (const place of places) {
     const { body } = await app.house.app.inject({
       method: 'POST',
       url: '/open311/v2/requests.json',

@@ -1,8 +1,8 @@
 /** The guide 办事指南 of an item, or of one thing in life: papers, fees, times, and where it is done. */
-import { listAnswering } from '#agencies'
+import { listAgencyRecords, listAnswering, receiverOf } from '#agencies'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/services'
-import { type Context, DomainError, type Sentence } from '#platform'
+import { type Context, DomainError, type Sentence, sql } from '#platform'
 import { timeInWords } from '#procedures'
 import { findItem, findLife } from '#procedures/definitions'
 import { daysOf, deliveries, holderOf, type Item, papersOf, procedureCodeOf, specialLinks } from '#procedures/services'
@@ -17,12 +17,25 @@ function sparedBy({ heldBy, issuedBy }: ReturnType<typeof papersOf>[number]): Se
   return { zh: `${zh}已有，不用交。`, en: `${en} holds it; you need not bring it.` }
 }
 
+/** Residents are not sent to an office without staff: its stand-in is named instead. */
+const withStandIns = (ctx: Context, offices: readonly Omit<Guide['offices'][number], 'receives' | 'decides'>[]) =>
+  Promise.all(
+    offices.map(async (office) => {
+      const [standIn] = await listAgencyRecords(ctx, sql`g.id = (select id from (${receiverOf(sql`${office.id}::uuid`)}) receiver)`)
+      return standIn ?? office
+    }),
+  )
+
 async function officesIn(ctx: Context, area: string, items: readonly Item[]): Promise<Guide['offices']> {
-  const counters = (await listAnswering(ctx, area, 'ANY')).filter(({ level }) => level === 'VILLAGE' || level === 'TOWNSHIP')
+  const nearby = (await listAnswering(ctx, area, 'ANY')).filter(({ level }) => level === 'VILLAGE' || level === 'TOWNSHIP')
+  const counters = await withStandIns(ctx, nearby)
   const found = await Promise.all(
     items.map(async (item) => (await listAnswering(ctx, area, item.matter)).find(({ level }) => level === item.level)),
   )
-  const deciding = found.filter((office) => office !== undefined)
+  const deciding = await withStandIns(
+    ctx,
+    found.filter((office) => office !== undefined),
+  )
   const all = new Map([...counters, ...deciding].map((office) => [office.id, office]))
   return [...all.values()].map(({ id, name, address, phone, hours }) => ({
     id,

@@ -45,7 +45,7 @@ export function DirectoryPage() {
   })
   const agencies = usePages(listDirectory, { params, query: { ...filters.chosen, limit: 50 } })
   const readiness = useOperation(getServiceReadiness, { params }).data
-  const area = useOperation(getServedArea, {}).data?.area
+  const area = useOperation(getServedArea, {}).data?.area ?? null
   const isUnready = readiness !== undefined && !(readiness.reportsHaveReceiver && readiness.applicationsHaveReceiver)
   return (
     <ListPage
@@ -71,12 +71,12 @@ export function DirectoryPage() {
           body: <StoredAgency organisationId={organisationId} id={id} onClose={() => open()} />,
         }),
         new: (id, open) =>
-          area != null && {
+          area !== null && {
             title: t('directory.add'),
             body: <AgencyForm organisationId={organisationId} id={id} area={area} onClose={() => open()} />,
           },
         bounds: (_id, open) =>
-          area != null && {
+          area !== null && {
             title: t('directory.bounds.title'),
             body: <BoundsForm organisationId={organisationId} area={area} onClose={() => open()} />,
           },
