@@ -31,10 +31,11 @@ export const listHosts = operation({
   summary: { zh: '找组织：附近的党群服务中心和流动党员党组织', en: 'Find a host: service centres and organisations of floating members' },
   access: { self: true },
   query: z.strictObject({
+    /** Without it, the whole province. */
     areaCode: z
       .string()
       .regex(/^\d{2,12}$/)
-      .default('53'),
+      .optional(),
     q: text(40).default(''),
   }),
   returns: z.object({ items: z.array(HostPlace) }),

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { operation } from './operation.ts'
 import { readers } from './organisations.ts'
-import { County, Day, Id, idParams, line, Moment } from './words.ts'
+import { AreaCode, County, Day, Done, Id, idParams, line, Moment, Sentence } from './words.ts'
 
 const RuleId = z.string().regex(/^[A-Z0-9-]{2,40}$/)
 /** The parameters of a rule, each by its name. */
@@ -59,6 +59,10 @@ const RuleHere = Rule.extend({
   configurable: z.boolean(),
   /** What holds where nothing else is laid down. */
   general: Params,
+  /** Why the values in use are only defaults; null when they have a verified source or a provision replaces them. */
+  defaultReason: Sentence.nullable(),
+  /** Who accepted the default; null while it waits for confirmation. */
+  confirmation: z.object({ byName: z.string(), confirmedAt: Moment }).nullable(),
   /** Everything laid down for this place, the latest first, with who asked for it. */
   provisions: z.array(Provision.extend({ areaName: z.string(), byName: z.string(), madeAt: Moment })),
 })
@@ -93,4 +97,35 @@ export const putProvision = operation({
   }),
   returns: Provision,
   fails: ['KIND_NOT_APPLICABLE', 'ID_TAKEN', 'AGREEMENT_NEEDED'],
+})
+
+export const confirmDefaults = operation({
+  id: 'provisions.confirmDefaults',
+  method: 'PUT',
+  path: '/organisations/:organisationId/rule-confirmations',
+  summary: { zh: '确认采用规则的默认值（最上级党组织）', en: 'Confirm the default values of rules; top organisation only' },
+  access: { may: 'set:rule', within: 'organisationId', expect: { ORG_DEPARTMENT: ['own', 'child'] } },
+  params: idParams('organisationId'),
+  /** Rules that were confirmed earlier stay confirmed. */
+  body: z.strictObject({ ruleIds: z.array(RuleId).min(1).max(400) }),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+const RegionArea = z.object({ code: AreaCode, name: z.string(), shortName: z.string(), children: z.int() })
+
+export const getRegion = operation({
+  id: 'provisions.getRegion',
+  method: 'GET',
+  path: '/region',
+  summary: { zh: '平台所在省份和服务区域', en: 'The province of the installation, and the area it serves' },
+  access: { public: true },
+  returns: z.object({
+    /** `code` has two digits. */
+    province: z.object({ code: z.string(), name: z.string() }),
+    /** The top organisation's area; null before set-up. */
+    served: RegionArea.nullable(),
+    /** The province's prefectures, or the districts and counties of a municipality. */
+    divisions: z.array(RegionArea),
+  }),
 })

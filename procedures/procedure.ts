@@ -335,6 +335,8 @@ export interface Procedure<C = Condition> {
   agencies?: true
   /** It belongs to the party organisation that leads a community, village or township; other organisations and `agencies` only take part. */
   local?: true
+  /** Two digits, for a programme of one province: installations elsewhere do not offer it. */
+  province?: string
   /** It is a person's own affair: only posts at the place that receives it read it, it is listed there only while it is open, and no number counts it. */
   voluntary?: true
   forms: Readonly<Record<string, Form<C>>>

@@ -6,6 +6,7 @@ import calendar from 'chinese-days'
 import data from './calendarDays.json' with { type: 'json' }
 import { isMarketDay, type Market } from './calendarMarket.ts'
 import { addDays, daysFrom } from './dates.ts'
+import { enteredSchedules } from './enteredSchedules.ts'
 import type { Sentence } from './rule.ts'
 import { calendarChanges, changeOn, holidaySchedules, isPublished, noonOf, noticeOn } from './workdays.ts'
 
@@ -43,6 +44,7 @@ export interface CalendarPlace {
 
 /** The days from the first to the last, both included. @throws RangeError on what is no day */
 export function calendarOf(from: string, until: string, { county, market }: CalendarPlace): CalendarDay[] {
+  dropStaleCaches()
   const local = localHolidays(county, from, until)
   return Array.from({ length: Math.max(0, daysFrom(from, until)) }, (_, n) => {
     const day = addDays(from, n)
@@ -57,6 +59,7 @@ const years = new Map<string, ReadonlyMap<string, WorkDay>>()
 export function workDay(day: string, county: string): WorkDay {
   const change = changeOn(day, county)
   if (change !== undefined) return { working: change.works, provisional: false }
+  dropStaleCaches()
   const year = day.slice(0, 4)
   const key = `${county} ${year}`
   let known = years.get(key)
@@ -94,9 +97,19 @@ function changed(known: CalendarDay, county: string): CalendarDay {
 }
 
 let notices: string[][] | undefined
+let cachedFor: ReturnType<typeof enteredSchedules> | undefined
+
+/** Cached days are valid only for the entered schedules that they were computed from. */
+function dropStaleCaches(): void {
+  if (cachedFor === enteredSchedules()) return
+  cachedFor = enteredSchedules()
+  notices = undefined
+  for (const cache of [years, nationalDays, published]) cache.clear()
+}
 
 /** All that working days follow from: while this is the same, so is every due day. */
 export function calendarEdition(): unknown {
+  dropStaleCaches()
   if (notices === undefined) {
     notices = []
     for (let year = 2025; isKnown(String(year)); year += 1)
@@ -187,7 +200,8 @@ function lawfulHoliday(day: string): Holiday | undefined {
   return { name, source, reach: 'NATIONAL', provisional: true }
 }
 
-function lawfulDays(year: string): Map<string, Sentence> {
+/** The statutory holidays of a year, by day. */
+export function lawfulDays(year: string): Map<string, Sentence> {
   const days = new Map<string, Sentence>()
   for (const entry of data.national.days) {
     const first = firstDay(entry, year)

@@ -1,5 +1,5 @@
 /** How a rule is cited: the document, and the article only where it has been verified. */
-import { everywhere, type Rule, rule, type Ruled, ruled, type Sentence, type When } from './rule.ts'
+import { everywhere, findRule, type Rule, rule, type Ruled, ruled, type Sentence, type When } from './rule.ts'
 import { titles } from './titles.ts'
 
 const digits = ['零', '一', '二', '三', '四', '五', '六', '七', '八', '九']
@@ -43,8 +43,22 @@ const inEnglish = (source: string): string => titles[title(source).replaceAll(/^
 /** 《中国共产党支部工作条例（试行）》第十一条, in both languages. @param when the day and place it is judged for; without, the general document */
 export const cite = (id: string, when: When = everywhere): Sentence => citationIn(rule(id, when))
 
+let citingProvince: string | undefined
+
+/** Sets the installation's province (two digits), so that another province's document is cited as a reference only. */
+export function setCitingProvince(code: string | undefined): void {
+  citingProvince = code
+}
+
 /** The document a wording stands in. */
 export function citationIn(read: Rule): Sentence {
+  const citation = documentOf(read)
+  const isForeign = read.scope === 'provincial' && citingProvince !== undefined && (read.province ?? citingProvince) !== citingProvince
+  if (!isForeign || read.source !== findRule(read.id)?.source) return citation
+  return { zh: `${citation.zh}（外省规定，仅供参考）`, en: `${citation.en} (another province's rule, for reference only)` }
+}
+
+function documentOf(read: Rule): Sentence {
   const known = cited.get(read)
   if (known !== undefined) return known
   const { source } = read

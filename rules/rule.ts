@@ -16,6 +16,8 @@ export interface Rule {
   type: string
   params: Params
   scope: string
+  /** Two digits, for a rule from one province's document; elsewhere it binds nobody. */
+  province?: string
   configurable: boolean
   note?: string
   /** What was in force before, the latest first; each with its last day. */

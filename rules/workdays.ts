@@ -3,18 +3,13 @@ import calendar from 'chinese-days'
 import changes from './calendarChanges.json' with { type: 'json' }
 import data from './calendarDays.json' with { type: 'json' }
 import bundled from './calendarSchedules.json' with { type: 'json' }
+import { enteredSchedules, type HolidaySchedule } from './enteredSchedules.ts'
 
-/** One year's days off and make-up working days, as the State Council's notice gives them. Ranges include both ends. */
-export interface HolidaySchedule {
-  year: number
-  /** The notice's title or document number. */
-  source: string
-  holidays: { name: string; from: string; until: string }[]
-  workdays: string[]
-}
-
-/** The schedules that take precedence over the `chinese-days` library, which ends with 2026. */
-export const holidaySchedules = (): readonly HolidaySchedule[] => bundled
+/** The schedules that take precedence over the `chinese-days` library, which ends with 2026. An entered year replaces the bundled one. */
+export const holidaySchedules = (): readonly HolidaySchedule[] => [
+  ...enteredSchedules(),
+  ...bundled.filter(({ year }) => !enteredSchedules().some((each) => each.year === year)),
+]
 
 const scheduleOf = (day: string) => holidaySchedules().find(({ year }) => year === Number(day.slice(0, 4)))
 
@@ -38,13 +33,13 @@ export const changesBetween = (since: string, until: string, county: string): (C
  * it shifts alike, and never about the day of the week.
  */
 export function noticeOn(day: string): { work: boolean; name: { zh: string; en: string } } | undefined {
-  const schedule = scheduleOf(day)
-  if (schedule !== undefined) {
-    if (schedule.workdays.includes(day)) return { work: true, name: { zh: '调休上班', en: 'Make-up working day' } }
-    const name = schedule.holidays.find(({ from, until }) => from <= day && day <= until)?.name
-    if (name === undefined) return undefined
-    return { work: false, name: { zh: name, en: data.national.days.find(({ zh }) => zh === name)?.en ?? name } }
+  // All years are searched, the latest first: a New Year holiday can begin in December.
+  for (const { holidays, workdays } of holidaySchedules().toSorted((a, b) => b.year - a.year)) {
+    if (workdays.includes(day)) return { work: true, name: { zh: '调休上班', en: 'Make-up working day' } }
+    const name = holidays.find(({ from, until }) => from <= day && day <= until)?.name
+    if (name !== undefined) return { work: false, name: { zh: name, en: data.national.days.find(({ zh }) => zh === name)?.en ?? name } }
   }
+  if (scheduleOf(day) !== undefined) return undefined
   const { work, name } = calendar.getDayDetail(day)
   const [en = '', zh] = name.split(',')
   return zh === undefined ? undefined : { work, name: { zh, en } }

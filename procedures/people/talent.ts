@@ -11,6 +11,7 @@ export const talent = procedure({
   code: 'talent',
   version: 1,
   area: 'talent',
+  province: '53',
   words: { zh: '申报兴滇英才支持计划', en: 'Xingdian talent programme' },
   about: {
     zh: '在云南全职工作的各类人才都可以申报，公务员除外。单位推荐，县、州市审查，省里评审后公示，入选的逐年给支持。',

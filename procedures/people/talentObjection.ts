@@ -5,6 +5,7 @@ export const talentObjection = procedure({
   code: 'talent-objection',
   version: 1,
   area: 'talent',
+  province: '53',
   words: { zh: '对公示人选提异议', en: 'Object to an award' },
   invites: { zh: '觉得公示的人不够条件，在这里说', en: 'Say so where they do not meet the conditions' },
   about: {

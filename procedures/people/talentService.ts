@@ -8,6 +8,7 @@ export const talentService = procedure({
   code: 'talent-service',
   version: 1,
   area: 'talent',
+  province: '53',
   words: say('凭人才服务卡申请服务', 'A service by the talent card'),
   about: say(
     '有人才服务卡的，可以申请就医、落户、子女入学等服务。县里指定联系人，限时办好。',

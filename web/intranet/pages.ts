@@ -14,7 +14,7 @@ addWords(
   byName(import.meta.glob<object>('./words/en/*.json', { eager: true, import: 'default' })),
 )
 
-keepPages(['today', 'organisation', 'members', 'exchange', 'holidays'], ['safety', 'me'])
+keepPages(['today', 'organisation', 'members', 'rules', 'exchange', 'holidays'], ['safety', 'me'])
 
 addArea('cadres', 'inner.cadres', FolderOpenOutlined)
 addArea('appointments', 'inner.appointments', SwapOutlined)

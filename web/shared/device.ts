@@ -13,6 +13,8 @@ type Kept =
   | 'study.text'
   | 'reports'
   | 'room'
+  | 'region'
+  | 'holidays'
   | 'neighbourhood'
   | 'neighbourhood.seen'
 

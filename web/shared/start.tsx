@@ -5,6 +5,7 @@ import { createRoot } from 'react-dom/client'
 import 'virtual:/tokens.css'
 import './faces.css'
 import { startWords, type Words } from './i18n.ts'
+import { refreshInstallation } from './installation.ts'
 import { startLooks, type ThemeChoice } from './looks.ts'
 import { newQueryClient } from './query.ts'
 import { lookWhoIsHere } from './session.tsx'
@@ -22,6 +23,7 @@ interface Face {
 export async function startFace({ name, unchosen, zh, english, page }: Face): Promise<void> {
   const queries = newQueryClient()
   lookWhoIsHere(queries)
+  void refreshInstallation()
   startLooks(unchosen)
   await startWords(zh, english)
   document.documentElement.classList.add(name)

@@ -1,9 +1,9 @@
 /**
- * The calendar of working days comes with the platform, and may change while cases run: a year is published, a holiday is changed late. The calendar as it now
+ * The calendar of working days may change while cases run: a year is published, a holiday is changed late. The calendar as it now
  * stands counts, for both clocks and every turn; what has happened under the former one stays.
  */
-import { addJob, hashOf, type Job, type Services, sql } from '#platform'
-import { calendarEdition } from '#rules'
+import { refreshCalendar } from '#holidays'
+import { addJob, type Job, type Services, sql } from '#platform'
 import { reckonAgain } from './move.ts'
 import { readWhole } from './whole.ts'
 
@@ -14,7 +14,7 @@ export const watchCalendar: Job = {
   name: 'cases.watchCalendar',
   cron: '* * * * *',
   async work(ctx) {
-    const edition = hashOf(calendarEdition())
+    const edition = await refreshCalendar(ctx)
     await ctx.query(sql`insert into cases.calendar (edition) values (${edition}) on conflict do nothing`)
     if ((await ctx.find(sql`update cases.calendar set edition = ${edition} where edition <> ${edition} returning one`)) === undefined)
       return
@@ -28,6 +28,8 @@ export const watchCalendar: Job = {
 export const reckon = (services: Services): Job => ({
   name: 'cases.reckon',
   async steps(within, payload) {
+    // This may be another process than the one that saw the change.
+    await within(refreshCalendar)
     for (const id of payload['ids'] as string[]) {
       await within(async (ctx) => {
         const isLate = sql<{ late: boolean }>`select late from cases.case where id = ${id} and closed_on is null for update`

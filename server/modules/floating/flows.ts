@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import type * as contract from '#contract/floating'
 import { areaNames } from '#areas'
 import { type Context, hiddenAmong, mayShow, type Node, Scope, sql } from '#platform'
+import { getProvince } from '#provisions'
 import { isOver } from './rows.ts'
 
 type Flow = z.output<typeof contract.Flow>
@@ -21,11 +22,12 @@ export async function listFlows(ctx: Context, node: Node, side: 'OUT' | 'IN'): P
     rows.map((row) => ({ id: idOf(row), count: row.n })),
   )
   const names = await areaNames(ctx, [...new Set(rows.flatMap(({ from, to }) => [from, to]))])
+  const province = await getProvince(ctx)
   const items = rows.map((row): Flow => ({
     fromCode: row.from,
     fromName: names.get(row.from) ?? row.from,
     toCode: row.to,
-    toName: names.get(row.to) ?? (row.to.startsWith('53') ? row.to : '省外'),
+    toName: names.get(row.to) ?? (row.to.startsWith(province.code) ? row.to : '省外'),
     members: hidden.has(idOf(row)) ? null : row.n,
   }))
   return { items, total: mayShow(total) ? total : null, asOf: ctx.now.toISOString() }

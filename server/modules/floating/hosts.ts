@@ -47,7 +47,10 @@ function openNear(ctx: Context, counties: readonly string[]) {
 }
 
 /** Hosts of an area, the nearest level first: those that take reports before those that only welcome. */
-export async function listHosts(ctx: Context, { areaCode, q }: { areaCode: string; q: string }): Promise<{ items: Place[] }> {
+export async function listHosts(
+  ctx: Context,
+  { areaCode = '', q }: { areaCode?: string | undefined; q: string },
+): Promise<{ items: Place[] }> {
   const prefix = areaCode.slice(0, 6).replace(/(00)+$/, '')
   const rows = await ctx.query(sql<Row>`
     select ${columns} from floating.host_place h where starts_with(h.county, ${prefix}) order by not h.takes_in, h.county, h.address limit 200`)

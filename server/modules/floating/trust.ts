@@ -5,6 +5,7 @@
 import { namesOf } from '#organisations'
 import { kidOf, openTrust, packTrust, type RootKey, signIssuers, type Signer, signStatuses, signStatusesTwin, type Trust } from '#pass'
 import { type Context, DomainError, type Pair, type Secrets, sql, standingAt, trustedKeys, trustKey } from '#platform'
+import { getProvince } from '#provisions'
 import { count, everywhere } from '#rules'
 
 /** Places in one status list: small ones are packed and checked quickly, and a county rarely needs a second. */
@@ -27,9 +28,6 @@ export function trustChanged(): void {
 export const purposes = { ISSUER: 'floating.issuer', ROOT: 'floating.root', PARTNER: 'floating.partner' } as const
 
 export const uriOf = (county: string, list: number): string => `ygl:${county}:${list}`
-const province = '53'
-
-const rootOf = ({ publicKey }: Pair): RootKey => ({ publicKey, name: '云南省', areaCode: province })
 
 const signerFor = async ({ publicKey, privateKey }: Pair): Promise<Signer> => ({
   kid: await kidOf(publicKey),
@@ -59,10 +57,11 @@ async function bundle(ctx: Context, { secrets }: { secrets: Secrets }): Promise<
     issuedAt: ctx.now,
     expiresAt: new Date(ctx.now.getTime() + count('FLOW-PASS-LIST', 'days', everywhere) * dayMilliseconds),
   }
-  const [issuers, statuses, roots] = await Promise.all([issuersOf(ctx), statusesOf(ctx), rootsOf(ctx, secrets.certifiers)])
+  const province = await getProvince(ctx)
+  const [issuers, statuses, roots] = await Promise.all([issuersOf(ctx), statusesOf(ctx), rootsOf(ctx, secrets.certifiers, province)])
   const bytes = packTrust({
     roots,
-    issuers: [await signIssuers({ uri: `ygl:${province}:issuers`, ...times, issuers }, root)],
+    issuers: [await signIssuers({ uri: `ygl:${province.code}:issuers`, ...times, issuers }, root)],
     statuses: await Promise.all(statuses.map(({ uri, statuses: of }) => signStatuses({ uri, ...times, statuses: of }, root))),
   })
   const made = { bytes, trust: openTrust(bytes), at: ctx.now.getTime(), root: kid }
@@ -102,7 +101,8 @@ async function statusesOf(ctx: Context, only?: { county: string; list: number })
 }
 
 /** Roots that count now: our own, as long as none was withdrawn, and those of partners. Our own are put into the ledger when they are first served. */
-async function rootsOf(ctx: Context, certifiers: readonly Pair[]): Promise<RootKey[]> {
+async function rootsOf(ctx: Context, certifiers: readonly Pair[], province: { code: string; name: string }): Promise<RootKey[]> {
+  const rootOf = ({ publicKey }: Pair): RootKey => ({ publicKey, name: province.name, areaCode: province.code })
   const listed = await trustedKeys(ctx, purposes.ROOT)
   for (const { publicKey } of certifiers) {
     const { kid, x, y } = publicKey
@@ -112,8 +112,8 @@ async function rootsOf(ctx: Context, certifiers: readonly Pair[]): Promise<RootK
       purpose: purposes.ROOT,
       kid,
       holderId: null,
-      name: '云南省',
-      area: province,
+      name: province.name,
+      area: province.code,
       key,
       from: ctx.now.toISOString(),
       until: null,

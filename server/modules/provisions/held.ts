@@ -1,6 +1,7 @@
 /** What is laid down is held in memory by every process, so that judging asks no database. */
 import { type Context, type Services, sql, transact } from '#platform'
-import { holdWordings, type LocalWording } from '#rules'
+import { holdWordings, type LocalWording, setCitingProvince } from '#rules'
+import { getProvince } from './region.ts'
 
 export interface Stored extends LocalWording {
   id: string
@@ -15,8 +16,10 @@ export const laidDown = sql<Stored>`
 let holder: Services['pool'] | undefined
 
 async function read({ pool }: Pick<Services, 'pool'>): Promise<void> {
-  const all = await transact(pool, (ctx) => ctx.query(laidDown), { reads: true })
-  if (holder === pool) holdWordings(all)
+  const [all, province] = await transact(pool, async (ctx) => [await ctx.query(laidDown), await getProvince(ctx)] as const, { reads: true })
+  if (holder !== pool) return
+  holdWordings(all)
+  setCitingProvince(province.code)
 }
 
 let reading = Promise.resolve()
@@ -43,5 +46,6 @@ export async function keepHeld(services: Services): Promise<() => void> {
     if (holder !== services.pool) return
     holder = undefined
     holdWordings([])
+    setCitingProvince(undefined)
   }
 }

@@ -4,6 +4,9 @@ import { keepHeld } from './held.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
+export { countUnconfirmedDefaults } from './defaults.ts'
+export { getProvince } from './region.ts'
+
 export const provisions: Module = {
   name: 'provisions',
   tables,

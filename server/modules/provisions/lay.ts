@@ -3,9 +3,9 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/provisions'
 import { cannot, type Context, hashOf, mustAgree, type Node, refuseMisfit, sentAgain, type Services, sql } from '#platform'
 import {
-  allRules,
   citationIn,
   dayOf,
+  defaultReason,
   findRule,
   fingerprintOf,
   holdsArea,
@@ -13,9 +13,12 @@ import {
   provisionAmiss,
   type Rule,
   rule,
+  rulesOfProvince,
   valueInWords,
 } from '#rules'
+import { loadConfirmations, usesDefault } from './defaults.ts'
 import { laidDown, type Stored } from './held.ts'
+import { getProvince } from './region.ts'
 
 type Input = BodyOf<typeof contract.putProvision>
 
@@ -35,12 +38,15 @@ export async function listRules(ctx: Context, node: Node): Promise<ReturnsOf<typ
       coalesce(a.short_name, '') as "areaName"
     from provisions.provision p left join areas.area a on a.code = p.county || '000000' order by p.from_day desc, p.made_at desc, p.id`)
   const here = Map.groupBy(rows.filter(isHere(node)), ({ ruleId }) => ruleId)
+  const confirmationOf = await loadConfirmations(ctx)
   return {
-    items: allRules().map(({ id, configurable, params: general }) => ({
-      ...shown(rule(id, when)),
-      configurable,
-      general,
-      provisions: here.get(id) ?? [],
+    items: rulesOfProvince((await getProvince(ctx)).code).map((general) => ({
+      ...shown(rule(general.id, when)),
+      configurable: general.configurable,
+      general: general.params,
+      defaultReason: usesDefault(general, node.county) ? (defaultReason(general) ?? null) : null,
+      confirmation: confirmationOf(general),
+      provisions: here.get(general.id) ?? [],
     })),
   }
 }
@@ -52,7 +58,7 @@ export async function listProvisions(ctx: Context, at: string): Promise<ReturnsO
 
 /** @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
 export async function putProvision(ctx: Context, services: Services, node: Node, id: string, input: Input): Promise<Stored> {
-  if (node.kind !== 'LOCAL_COMMITTEE') {
+  if (node.kind !== 'LOCAL_COMMITTEE' && node.parentId !== null) {
     throw cannot(
       'KIND_NOT_APPLICABLE',
       '规则由省、市、县统一规定，请由县委以上组织部办理。',

@@ -4,6 +4,7 @@ import { getMyTalentCard } from '#contract/talents'
 import { streams } from '#exchange'
 import { handle, type Module } from '#platform'
 import { getMyCard, ofServices } from './card.ts'
+import { inOwnProvince } from './province.ts'
 import { cross, forget, leaving, results } from './streams.ts'
 import { ofApplications } from './tranches.ts'
 
@@ -17,7 +18,7 @@ export const talents: Module = {
     // The intranet puts its own in the place of the first.
     if (!streams.has(leaving.name)) streams.set(leaving.name, leaving)
     streams.set(results.name, results)
-    consequences.set('talent', { ...ofApplications, moved: cross, erased: forget })
+    consequences.set('talent', { ...ofApplications, ...inOwnProvince, moved: cross, erased: forget })
     consequences.set('talent-service', ofServices)
   },
 }

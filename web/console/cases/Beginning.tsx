@@ -118,7 +118,7 @@ function Form({ organisationId, guide, from, known, onOpened, onClose }: FormPro
     >
       {isAbove && (
         <Field label={t('console.cases.where')} wrong={problem?.of('body.areaCode')} wide>
-          <AreaField code={area?.code ?? null} name={area?.name ?? ''} onArea={setArea} />
+          <AreaField onlyHere code={area?.code ?? null} name={area?.name ?? ''} onArea={setArea} />
         </Field>
       )}
     </CaseForm>

@@ -133,7 +133,7 @@ function Where({ places, code, wrong, onCode }: WhereProps) {
       {!isNear && (
         <div data-stop="">
           <Field label={t('counter.elsewhere')}>
-            <AreaField code={code ?? null} onArea={(area) => onCode(area?.code)} />
+            <AreaField onlyHere code={code ?? null} onArea={(area) => onCode(area?.code)} />
           </Field>
         </div>
       )}

@@ -3,12 +3,10 @@ import { CaretDownOutlined } from '@ant-design/icons'
 import { Select } from 'antd'
 import { type ReactNode, useState } from 'react'
 import { getArea, listChildAreas, searchAreas } from '#contract/areas'
-import { useT } from '../../shared/i18n.ts'
-import { provinces } from '../../shared/provinces.ts'
+import { useLanguage, useT } from '../../shared/i18n.ts'
+import { isInProvince, useRegion } from '../../shared/installation.ts'
+import { otherProvinces } from '../../shared/provinces.ts'
 import { useOperation } from '../../shared/query.ts'
-
-/** This province. */
-const here = '530000000000'
 
 export interface Area {
   /** Twelve digits here, six for another province. */
@@ -22,7 +20,7 @@ interface AreaFieldProps {
   name?: string
   onArea: (area: Area | null) => void
   placeholder?: string
-  /** No other provinces are offered. */
+  /** Only the served area is offered. */
   onlyHere?: boolean
   id?: string
   'aria-label'?: string
@@ -34,17 +32,18 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
   const t = useT()
   const [q, setQ] = useState('')
   const words = q.trim()
-  const found = useOperation(searchAreas, { query: { q: words, limit: 20 } }, { keep: true, enabled: words !== '' })
-  const prefectures = useOperation(listChildAreas, { params: { code: here } })
-  const known = useOperation(
-    getArea,
-    { params: { code: (code ?? here).padEnd(12, '0') } },
-    { enabled: code?.startsWith('53') === true && !name },
-  )
-  const outside = (onlyHere ? [] : provinces)
+  const language = useLanguage()
+  const region = useRegion()
+  const served = onlyHere && region?.served?.code.endsWith('0000000000') === false ? region.served : undefined
+  const found = useOperation(searchAreas, { query: { q: words, within: served?.code, limit: 20 } }, { keep: true, enabled: words !== '' })
+  const below = useOperation(listChildAreas, { params: { code: served?.code ?? '' } }, { enabled: served !== undefined })
+  const known = useOperation(getArea, { params: { code: (code ?? '').padEnd(12, '0') } }, { enabled: isInProvince(code ?? '') && !name })
+  const outside = (onlyHere ? [] : otherProvinces())
     .map((value) => ({ value, label: t(`console.floating.province.${value.slice(0, 2)}`), above: '' }))
     .filter(({ label }) => label.toLowerCase().includes(words.toLowerCase()))
-  const areas = (words === '' ? prefectures.data?.items : found.data?.items) ?? []
+  const first = served === undefined ? region?.divisions.map((area) => ({ ...area, trail: [] })) : below.data?.items
+  const areas: { code: string; name: string; trail: { name: string }[] }[] = (words === '' ? first : found.data?.items) ?? []
+  const province = region && (language === 'zh' ? region.province.name : t(`console.floating.province.${region.province.code}`))
   const inside = areas.map((area) => ({
     value: area.code,
     label: area.name,
@@ -67,7 +66,7 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
       placeholder={placeholder ?? t('console.floating.areaPlaceholder')}
       notFoundContent={found.error?.message ?? t('console.floating.areaNone')}
       options={[
-        { label: t('console.floating.inside'), options: inside },
+        { label: served?.shortName ?? province, options: inside },
         { label: t('console.floating.outside'), options: outside },
       ].filter((option) => !('options' in option) || option.options.length > 0)}
       optionRender={showOption}

@@ -1,23 +1,31 @@
 /** The flows as arcs on the tile map. The same stands in words in the table beside it. */
 import { useId } from 'react'
 import { useT } from '../../shared/i18n.ts'
-import { type Amount, type Arc, isSome, pairOf, pictureHeight, pictureWidth, type Tile } from './flowMap.ts'
+import { type Amount, type Arc, isSome, pairOf, pictureWidth, type Tile } from './flowMap.ts'
+import { useDivisionName } from './words.ts'
+
+/** A tile holds five Chinese characters. */
+const shortened = (name: string) => name.replace(/^(\p{Script=Han}{4})\p{Script=Han}.+$/u, '$1…')
 
 interface FlowMapProps {
   tiles: readonly Tile[]
   arcs: readonly Arc[]
+  height: number
   label: string
   /** The pair that is marked; the others step back. */
   marked: string | undefined
 }
 
-export function FlowMap({ tiles, arcs, label, marked }: FlowMapProps) {
+export function FlowMap({ tiles, arcs, height, label, marked }: FlowMapProps) {
   const t = useT()
   const id = useId()
+  const divisionName = useDivisionName()
   const nameOf = (spot: string) =>
     spot === 'rest'
       ? t('console.floating.flows.rest')
-      : t(spot.length === 4 ? `console.floating.prefecture.${spot}` : `console.floating.province.${spot}`)
+      : spot.length === 2
+        ? t(`console.floating.province.${spot}`)
+        : shortened(divisionName(spot))
   const number = ({ shown, hidden }: Amount) => (shown === 0 ? t('console.floating.flows.few') : hidden ? `${shown}+` : String(shown))
   const isShown = (tile: Tile) => [tile.out, tile.in, tile.within].some(({ shown }) => shown > 0)
   const lines = (tile: Tile) =>
@@ -31,7 +39,7 @@ export function FlowMap({ tiles, arcs, label, marked }: FlowMapProps) {
       className="flow-map"
       role="img"
       aria-label={label}
-      viewBox={`0 0 ${pictureWidth} ${pictureHeight}`}
+      viewBox={`0 0 ${pictureWidth} ${height}`}
       data-marked={marked === undefined ? undefined : ''}
     >
       <defs>
@@ -63,7 +71,7 @@ export function FlowMap({ tiles, arcs, label, marked }: FlowMapProps) {
         />
       ))}
       {tiles.map((tile) => {
-        const beside = tile.spot.length !== 4
+        const beside = tile.spot.length === 2 || tile.spot === 'rest'
         const said = lines(tile)
         return (
           <g key={tile.spot} className="flow-words" data-some={isShown(tile) ? '' : undefined}>

@@ -6,8 +6,9 @@ import { Link } from 'wouter'
 import { listFlows } from '#contract/floating'
 import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
+import { isInProvince, type Region, useRegion } from '../../shared/installation.ts'
 import { useOperation } from '../../shared/query.ts'
-import { Empty } from '../../shared/states.tsx'
+import { Empty, Loading } from '../../shared/states.tsx'
 import { Answer } from '../frame/Answer.tsx'
 import { pathTo, useAddress } from '../frame/address.ts'
 import { type Column, Rows } from '../list/Rows.tsx'
@@ -20,6 +21,7 @@ import { useAreaWord } from './words.ts'
 export function Flows({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const address = useAddress()
+  const region = useRegion()
   const first = firstSide(organisation)
   const side = sides.find((each) => each === address.get('side')) ?? first
   const asked = useOperation(listFlows, { params: { organisationId: organisation.id }, query: { side } })
@@ -41,8 +43,10 @@ export function Flows({ organisation }: { organisation: Organisation }) {
         {({ items, total, asOf }) =>
           items.length === 0 ? (
             <Empty text={t(`console.floating.flows.empty.${side}`)} />
+          ) : region === undefined ? (
+            <Loading />
           ) : (
-            <Picture organisation={organisation} side={side} flows={items} total={total} asOf={asOf} />
+            <Picture region={region} organisation={organisation} side={side} flows={items} total={total} asOf={asOf} />
           )
         }
       </Answer>
@@ -51,6 +55,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
 }
 
 interface PictureProps {
+  region: Region
   organisation: Organisation
   side: Side
   flows: readonly Flow[]
@@ -58,21 +63,21 @@ interface PictureProps {
   asOf: string
 }
 
-function Picture({ organisation, side, flows, total, asOf }: PictureProps) {
+function Picture({ region, organisation, side, flows, total, asOf }: PictureProps) {
   const t = useT()
   const language = useLanguage()
   const address = useAddress()
   const area = useAreaWord()
   const columns = useFlowColumns()
-  const rows = useMemo(() => linesOf(flows), [flows])
-  const { tiles, arcs, spotOn } = useMemo(() => drawFlows(flows), [flows])
+  const rows = useMemo(() => linesOf(flows, region), [flows, region])
+  const { tiles, arcs, height, spotOn } = useMemo(() => drawFlows(flows, region), [flows, region])
   const chosen = rows.find(({ key }) => key === address.get('flow'))
   const marked = chosen && pairOf(spotOn(chosen.key), spotOn(chosen.toCode))
   const label = t('console.floating.flows.picture', { side: t(`console.floating.sides.${side}`), name: organisation.shortName })
   return (
     <div className="columns uneven">
       <figure className="card">
-        <FlowMap tiles={tiles} arcs={arcs} label={label} marked={marked} />
+        <FlowMap tiles={tiles} arcs={arcs} height={height} label={label} marked={marked} />
         <figcaption>
           <p>
             {total === null ? t('console.floating.flows.totalHidden') : t(`console.floating.flows.total.${side}`, { count: total })}{' '}
@@ -126,7 +131,7 @@ function useFlowColumns(): Column<Line>[] {
     {
       key: 'to',
       title: t('console.floating.flows.to'),
-      cell: (flow) => area(flow.toCode, flow.toCode.startsWith('53') ? flow.toName : ''),
+      cell: (flow) => area(flow.toCode, isInProvince(flow.toCode) ? flow.toName : ''),
     },
     {
       key: 'members',

@@ -5,6 +5,7 @@ import { segmentKinds } from '#contract/meetings'
 import { getHomecoming } from '#contract/participations'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { isInProvince } from '../../shared/installation.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Empty } from '../../shared/states.tsx'
 import { Answer } from '../frame/Answer.tsx'
@@ -116,7 +117,7 @@ function usePeopleColumns(): Column<Person>[] {
       key: 'where',
       title: t('console.floating.workPlace'),
       cell: ({ destination: { areaCode, place, unit } }) =>
-        (areaCode.startsWith('53') ? [area(areaCode, ''), place, unit] : [area(areaCode, place), unit]).filter(Boolean).join(' · '),
+        (isInProvince(areaCode) ? [area(areaCode, ''), place, unit] : [area(areaCode, place), unit]).filter(Boolean).join(' · '),
     },
     {
       key: 'back',

@@ -1,10 +1,11 @@
 /**
- * Where flows run on the tile map: the sixteen prefectures as bricks where they lie, the other provinces as a row of tiles beside them, and an
+ * Where flows run on the tile map: the prefectures (a municipality's districts) as bricks, the other provinces as a row of tiles beside them, and an
  * arc for each pair. A number that is kept back stays kept back: what is shown of a pair is the sum of what may be shown, never more.
  */
 import type { z } from 'zod'
 import type { Flow as FlowShape } from '#contract/floating'
-import { mapColumns, mapRows, placeOf, prefectureCodes } from '../../shared/map/places.ts'
+import type { Region } from '../../shared/installation.ts'
+import { layOut, mapColumns, mapRows } from '../../shared/map/places.ts'
 
 export type Flow = z.output<typeof FlowShape>
 
@@ -17,10 +18,10 @@ export interface Line {
   amount: Amount
 }
 
-export function linesOf(flows: readonly Flow[]): Line[] {
+export function linesOf(flows: readonly Flow[], { province }: Region): Line[] {
   const lines = new Map<string, Line & { fromCode: string }>()
   for (const { fromCode, fromName, toCode, toName, members } of flows) {
-    const here = toCode.startsWith('53')
+    const here = toCode.startsWith(province.code)
     const to = here ? toCode : `${toCode.slice(0, 2)}0000`
     const key = `${fromCode}-${to}`
     const line = lines.get(key) ?? { key, fromCode, fromName, toCode: to, toName: here ? toName : '', amount: nothing() }
@@ -39,15 +40,15 @@ const outsideHeight = 34
 /** From one to the next of them, at most. */
 const mostStep = 84
 const outsideLeft = mapColumns * half + 90
-export const pictureHeight = mapRows * rowHeight
 export const pictureWidth = outsideLeft + outsideWidth
 /** Provinces beside the map; the rest stand in one tile. */
 const mostOutside = 9
 
-/** Four digits of a prefecture here, two of another province, `rest` for the provinces that have no tile of their own. */
+/** Four digits of a prefecture here (six of a district), two of another province, `rest` for the provinces that have no tile of their own. */
 export type Spot = string
 
-export const spotOf = (areaCode: string): Spot => (areaCode.startsWith('53') ? areaCode.slice(0, 4) : areaCode.slice(0, 2))
+/** The digits that all codes inside a prefecture or district begin with. */
+export const divisionPrefix = (code: string): Spot => code.slice(0, 6).replace(/00$/, '')
 
 export interface Tile {
   spot: Spot
@@ -85,23 +86,30 @@ export const isSome = ({ shown, hidden }: Amount): boolean => shown > 0 || hidde
 /** Key of a pair of spots. */
 export const pairOf = (from: Spot, to: Spot): string => `${from}>${to}`
 
-export function drawFlows(flows: readonly Flow[]): { tiles: Tile[]; arcs: Arc[]; spotOn: (areaCode: string) => Spot } {
-  const outside = outsideOf(flows)
+export function drawFlows(
+  flows: readonly Flow[],
+  { province, divisions }: Region,
+): { tiles: Tile[]; arcs: Arc[]; height: number; spotOn: (areaCode: string) => Spot } {
+  const places = layOut(divisions.map(({ code }) => divisionPrefix(code)))
+  const height = Math.max(mapRows, ...places.map(({ row }) => row)) * rowHeight
+  const spotOf = (areaCode: string): Spot =>
+    areaCode.startsWith(province.code)
+      ? (places.find(({ code }) => areaCode.startsWith(code))?.code ?? areaCode.slice(0, 4))
+      : areaCode.slice(0, 2)
+  const outside = outsideOf(flows, spotOf)
   const kept = outside.length > mostOutside ? outside.slice(0, mostOutside - 1) : outside
   const spotOn = (areaCode: string): Spot => {
     const spot = spotOf(areaCode)
-    return spot.length === 4 || kept.includes(spot) ? spot : 'rest'
+    return spot.length > 2 || kept.includes(spot) ? spot : 'rest'
   }
   const tiles = new Map<Spot, Tile>()
-  for (const code of prefectureCodes) {
-    const place = placeOf(code)
-    if (place === undefined) continue
+  for (const { code, ...place } of places) {
     const at = { x: (place.column - 1) * half, y: (place.row - 1) * rowHeight, width: 2 * half - gap, height: rowHeight - gap }
     tiles.set(code, { spot: code, ...at, out: nothing(), in: nothing(), within: nothing() })
   }
   const beside = kept.length < outside.length ? [...kept, 'rest'] : kept
-  const step = Math.min(mostStep, pictureHeight / Math.max(1, beside.length))
-  const top = (pictureHeight - gap - (beside.length - 1) * step - outsideHeight) / 2
+  const step = Math.min(mostStep, height / Math.max(1, beside.length))
+  const top = (height - gap - (beside.length - 1) * step - outsideHeight) / 2
   for (const [n, spot] of beside.entries()) {
     const at = { x: outsideLeft, y: top + n * step, width: outsideWidth, height: outsideHeight }
     tiles.set(spot, { spot, ...at, out: nothing(), in: nothing(), within: nothing() })
@@ -128,11 +136,11 @@ export function drawFlows(flows: readonly Flow[]): { tiles: Tile[]; arcs: Arc[];
     .map(({ from, to, amount }) => ({ from, to, amount, path: pathOf(tiles.get(from), tiles.get(to)), width: widthOf(amount, most) }))
     // Those too few to show lie beneath; of the others the widest, so that none is hidden.
     .toSorted((one, other) => Number(one.amount.shown > 0) - Number(other.amount.shown > 0) || other.width - one.width)
-  return { tiles: [...tiles.values()], arcs, spotOn }
+  return { tiles: [...tiles.values()], arcs, height, spotOn }
 }
 
 /** The other provinces in the order of what flows between them and here. */
-function outsideOf(flows: readonly Flow[]): Spot[] {
+function outsideOf(flows: readonly Flow[], spotOf: (areaCode: string) => Spot): Spot[] {
   const sums = new Map<Spot, number>()
   for (const { fromCode, toCode, members } of flows) {
     for (const spot of new Set([spotOf(fromCode), spotOf(toCode)])) {

@@ -4,8 +4,11 @@ import type { Clock as ClockShape, passStates, Registration as WholeShape, Regis
 import { type FloatAction, type FloatState, floatStateWords, floatSteps, lookingFor } from '#rules'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { isInProvince, useRegion } from '../../shared/installation.ts'
+import { placeOf } from '../../shared/map/places.ts'
 import { useToday } from '../field/today.ts'
 import type { Tone } from '../list/Mark.tsx'
+import { divisionPrefix } from './flowMap.ts'
 
 export type Row = z.output<typeof RegistrationRow>
 export type Registration = z.output<typeof WholeShape>
@@ -34,12 +37,24 @@ const daysBetween = (from: string, until: string): number => Math.round((Date.pa
 /** From so many days on a clock is said to end soon. */
 const soonDays = 30
 
+/** The short name of the prefecture, or of a municipality's district, that an area lies in; '' when there is none. */
+export function useDivisionName(): (areaCode: string) => string {
+  const t = useT()
+  const divisions = useRegion()?.divisions ?? []
+  return (areaCode) => {
+    const division = divisions.find(({ code }) => areaCode.startsWith(divisionPrefix(code)))
+    if (division === undefined) return ''
+    // Yunnan's prefectures have English names too.
+    return placeOf(division.code) === undefined ? division.shortName : t(`console.floating.prefecture.${division.code.slice(0, 4)}`)
+  }
+}
+
 /** An area with its name; where the platform says no more it is called by its prefecture, or by its province. */
 export function useAreaWord(): (areaCode: string, name: string) => string {
   const t = useT()
+  const divisionName = useDivisionName()
   return (areaCode, name) => {
-    if (areaCode.startsWith('53'))
-      return name || (/^53(00|$)/.test(areaCode) ? '' : t(`console.floating.prefecture.${areaCode.slice(0, 4)}`))
+    if (isInProvince(areaCode)) return name || divisionName(areaCode)
     const province = t(`console.floating.province.${areaCode.slice(0, 2)}`)
     return name.startsWith(province) ? name : [province, name].filter(Boolean).join(' ')
   }

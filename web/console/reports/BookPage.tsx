@@ -146,6 +146,7 @@ function useRouteColumns({ book: { routes }, change }: PartProps): Column<Route 
       title: place,
       cell: ({ n, area }) => (
         <AreaField
+          onlyHere
           aria-label={place}
           placeholder={t('reports.book.county')}
           code={area || null}

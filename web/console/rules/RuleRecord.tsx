@@ -13,6 +13,7 @@ import { Facts } from '../list/Facts.tsx'
 import { Form } from '../field/Form.tsx'
 import { NumberField } from '../field/NumberField.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
+import { DefaultNotice } from './Defaults.tsx'
 
 export type RuleHere = ReturnsOf<typeof listRules>['items'][number]
 
@@ -28,9 +29,11 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
   const may = useMay()
   const [laying, setLaying] = useState(false)
   const { name, citation, configurable, params, general, provisions, id, version } = rule
-  const mayLay = configurable && organisation.kind === 'LOCAL_COMMITTEE' && may('set:rule') && parametersOf(general).length > 0
+  const leadsArea = organisation.kind === 'LOCAL_COMMITTEE' || organisation.parentId === null
+  const mayLay = configurable && leadsArea && may('set:rule') && parametersOf(general).length > 0
   return (
     <>
+      <DefaultNotice organisation={organisation} rule={rule} />
       <Facts
         facts={[
           [t('console.rule.name'), name],

@@ -8,6 +8,7 @@ import { type Column } from '../list/Rows.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { ListPage } from '../list/ListPage.tsx'
 import { useFilters } from '../list/filters.tsx'
+import { ConfirmListed, isUnconfirmed } from './Defaults.tsx'
 import { RuleRecord, type RuleHere } from './RuleRecord.tsx'
 
 export function RulesPage({ organisation }: { organisation: Organisation }) {
@@ -20,21 +21,23 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
       type: 'one of',
       label: t('console.rules.which'),
       usual: 'open',
-      options: ['open', 'own', 'all'],
-      nameOf: (each) => t(`console.rules.show.${each}`),
+      options: ['open', 'unconfirmed', 'own', 'all'],
+      nameOf: (each) => t(each === 'unconfirmed' ? 'ruleDefaults.unconfirmed' : `console.rules.show.${each}`),
     },
   })
   const { which, words = '' } = filters.chosen
   const items = asked.data?.items.filter(
-    ({ id, name, citation, configurable, provisions }) =>
-      (which === 'all' || (which === 'open' ? configurable : provisions.length > 0)) &&
-      `${id} ${name} ${citation}`.toLowerCase().includes(words.toLowerCase()),
+    (rule) =>
+      ({ all: true, open: rule.configurable, own: rule.provisions.length > 0, unconfirmed: isUnconfirmed(rule) })[which] &&
+      `${rule.id} ${rule.name} ${rule.citation}`.toLowerCase().includes(words.toLowerCase()),
   )
   return (
     <ListPage
       label={t('console.page.rules')}
       filters={filters}
       note={t('console.rules.note')}
+      totals={asked.data && t('ruleDefaults.count', { count: asked.data.items.filter(isUnconfirmed).length })}
+      renderActs={() => which === 'unconfirmed' && <ConfirmListed organisation={organisation} rules={items ?? []} />}
       asked={{ ...asked, data: items && { items } }}
       empty={t(which === 'own' && words === '' ? 'console.rules.noneOwn' : 'console.rules.notFound')}
       columns={columns}
@@ -59,14 +62,17 @@ function useRuleColumns(): Column<RuleHere>[] {
     {
       key: 'own',
       title: t('console.rules.provisions'),
-      cell: ({ configurable, provisions: [latest] }) =>
-        latest === undefined ? (
-          t(configurable ? 'console.rules.open' : 'console.rules.fixed')
-        ) : (
+      cell(rule) {
+        const [latest] = rule.provisions
+        if (isUnconfirmed(rule)) return <Mark tone="wait">{t('ruleDefaults.unconfirmed')}</Mark>
+        if (rule.defaultReason !== null) return <Mark tone="ok">{t('ruleDefaults.confirmed')}</Mark>
+        if (latest === undefined) return t(rule.configurable ? 'console.rules.open' : 'console.rules.fixed')
+        return (
           <Mark tone={latest.params === null ? 'calm' : 'accent'}>
             {t(latest.params === null ? 'console.rules.givenBack' : 'console.rules.laidDown', { area: latest.areaName, day: latest.from })}
           </Mark>
-        ),
+        )
+      },
     },
   ]
 }

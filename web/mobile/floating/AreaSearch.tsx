@@ -1,12 +1,13 @@
-/** One area of the province, found by characters, pinyin or initials; without a network by its prefecture. */
+/** One area of the served area or the province, found by characters, pinyin or initials; without a network by its prefecture. */
 import { useState } from 'react'
 import { getArea, searchAreas } from '#contract/areas'
 import { useT } from '../../shared/i18n.ts'
+import { useRegion } from '../../shared/installation.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Field } from '../parts/Field.tsx'
 import { Finder } from '../parts/Finder.tsx'
 import { OneOf } from '../parts/OneOf.tsx'
-import { prefectures, wholeCode } from './places.ts'
+import { divisionName, wholeCode } from './places.ts'
 
 /** So many finds are shown; whoever means another one writes on. */
 const mostFinds = 6
@@ -21,6 +22,8 @@ interface AreaSearchProps {
   hint?: string
   /** A prefecture will not do, so none is offered without a network. */
   exact?: boolean
+  /** Searches beyond the served area. */
+  wholeProvince?: boolean
   wrong?: string | undefined
   place: Place | undefined
   onChange: (place: Place | undefined) => void
@@ -28,13 +31,17 @@ interface AreaSearchProps {
   onSought?: ((words: string) => void) | undefined
 }
 
-export function AreaSearch({ label, hint, exact = false, wrong, place, onChange, onSought }: AreaSearchProps) {
+export function AreaSearch({ label, hint, exact = false, wholeProvince = false, wrong, place, onChange, onSought }: AreaSearchProps) {
   const t = useT()
   const [q, setQ] = useState('')
   const words = q.trim()
+  const region = useRegion()
+  const served = wholeProvince ? undefined : (region?.served ?? undefined)
+  const offline = served === undefined || served.code.endsWith('0000000000') ? (region?.divisions ?? []) : [served]
+  const choices = offline.map((area) => ({ value: area.code, name: divisionName(area) }))
   const asked = useOperation(
     searchAreas,
-    { query: { q: words, within: '530000000000', limit: mostFinds } },
+    { query: { q: words, within: served?.code, limit: mostFinds } },
     { enabled: words !== '', keep: true },
   )
   // Of a form that came back only the code is known.
@@ -76,8 +83,8 @@ export function AreaSearch({ label, hint, exact = false, wrong, place, onChange,
               {...attributes}
               none={t('mobile.floating.area.choose')}
               value=""
-              options={prefectures.map((code) => ({ value: code, name: t(`mobile.floating.place.${code}`) }))}
-              onChange={(code) => onChange({ code: wholeCode(code), name: t(`mobile.floating.place.${code}`) })}
+              options={choices}
+              onChange={(code) => onChange({ code, name: choices.find(({ value }) => value === code)?.name ?? '' })}
             />
           )}
         </Field>

@@ -3,7 +3,8 @@ import type { z } from 'zod'
 import type { Destination as DestinationShape } from '#contract/floating'
 import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
-import { provinces } from '../../shared/provinces.ts'
+import { useRegion } from '../../shared/installation.ts'
+import { otherProvinces } from '../../shared/provinces.ts'
 import { Choice } from '../parts/Choice.tsx'
 import { Field } from '../parts/Field.tsx'
 import { OneOf } from '../parts/OneOf.tsx'
@@ -49,6 +50,8 @@ interface DestinationFieldsProps {
 
 export function DestinationFields({ going, problem, onChange }: DestinationFieldsProps) {
   const t = useT()
+  const own = useRegion()?.province.code
+  const province = own === undefined ? '' : t(`mobile.floating.place.${own}0000`)
   const change = (part: Partial<Going>) => onChange({ ...going, ...part })
   const wrong = problem?.of('body.destination.areaCode')
   return (
@@ -57,13 +60,14 @@ export function DestinationFields({ going, problem, onChange }: DestinationField
         label={t('mobile.floating.form.where')}
         value={going.inside ? 'inside' : 'outside'}
         options={[
-          { value: 'inside', name: t('mobile.floating.form.inside') },
+          { value: 'inside', name: t('mobile.floating.form.inside', { province }) },
           { value: 'outside', name: t('mobile.floating.form.outside') },
         ]}
         onChange={(value) => change({ inside: value === 'inside', code: '', name: '' })}
       />
       {going.inside ? (
         <AreaSearch
+          wholeProvince
           label={t('mobile.floating.form.area')}
           wrong={wrong}
           place={going.code === '' ? undefined : { code: going.code, name: going.name }}
@@ -76,7 +80,7 @@ export function DestinationFields({ going, problem, onChange }: DestinationField
               {...attributes}
               none={t('mobile.floating.area.choose')}
               value={going.code}
-              options={provinces.map((code) => ({ value: code, name: t(`mobile.floating.place.${code}`) }))}
+              options={otherProvinces().map((code) => ({ value: code, name: t(`mobile.floating.place.${code}`) }))}
               // On record it stands in Chinese, whatever language it was chosen in.
               onChange={(code) => change({ code, name: code === '' ? '' : t(`mobile.floating.place.${code}`, { lng: 'zh' }) })}
             />

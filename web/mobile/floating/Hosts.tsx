@@ -6,18 +6,17 @@ import { getMyFloating } from '#contract/floating'
 import { type HostPlace as HostPlaceShape, listHosts } from '#contract/hosts'
 import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
+import { useRegion } from '../../shared/installation.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../shared/states.tsx'
 import { Facts } from '../parts/Facts.tsx'
 import { Field } from '../parts/Field.tsx'
 import { Page } from '../parts/Page.tsx'
 import { AreaSearch, type Place } from './AreaSearch.tsx'
-import { beginOf, prefectures, wholeCode } from './places.ts'
+import { beginOf, divisionName } from './places.ts'
 
 type HostPlace = z.output<typeof HostPlaceShape>
 
-/** Everything of the province. */
-const everywhere = '53'
 /** A village or township seldom has more than one; its county is looked at. */
 const countyDigits = 6
 
@@ -28,15 +27,16 @@ export function Hosts() {
   const [chosen, setChosen] = useState<Place | 'none'>()
   const [q, setQ] = useState('')
   // First the whole prefecture: the nearest one may stand across the line between two counties.
-  const near = prefectures.find((code) => registration?.destination.areaCode.startsWith(code.slice(0, 4)))
-  const place = chosen ?? (near === undefined ? 'none' : { code: wholeCode(near), name: t(`mobile.floating.place.${near}`) })
-  const areaCode = place === 'none' ? everywhere : beginOf(place.code).slice(0, countyDigits)
+  const near = useRegion()?.divisions.find(({ code }) => registration?.destination.areaCode.startsWith(beginOf(code)))
+  const place = chosen ?? (near === undefined ? 'none' : { code: near.code, name: divisionName(near) })
+  const areaCode = place === 'none' ? undefined : beginOf(place.code).slice(0, countyDigits)
   const asked = useOperation(listHosts, { query: { areaCode, q: q.trim() } }, { enabled: !my.isLoading, keep: true })
   const mayReport = registration?.may.includes('REPORT_IN') === true
   return (
     <Page title={t('mobile.floating.hosts.title')} back="/floating">
       <section className="card" aria-label={t('mobile.floating.hosts.search')}>
         <AreaSearch
+          wholeProvince
           label={t('mobile.floating.hosts.area')}
           place={place === 'none' ? undefined : place}
           onChange={(to) => setChosen(to ?? 'none')}

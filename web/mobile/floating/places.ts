@@ -1,9 +1,11 @@
 /** Where somebody goes, as a phone asks for it: places of the province by search, others by their province. */
+import { word } from '../../shared/i18n.ts'
+import { isInProvince, type Region } from '../../shared/installation.ts'
+import { placeOf } from '../../shared/map/places.ts'
 
-/** The province's prefectures (GB/T 2260), for a phone without a network. */
-export const prefectures = '5301 5303 5304 5305 5306 5307 5308 5309 5323 5325 5326 5328 5329 5331 5333 5334'
-  .split(' ')
-  .map((code) => `${code}00`)
+/** The name of a prefecture or district. Yunnan's prefectures have English names too. */
+export const divisionName = ({ code, name }: Region['divisions'][number]): string =>
+  placeOf(code) === undefined ? name : word(`mobile.floating.place.${code.slice(0, 6)}`)
 
 /** The twelve digits of an area of the province. */
 export const wholeCode = (code: string): string => code.padEnd(12, '0')
@@ -19,4 +21,4 @@ export function beginOf(code: string): string {
 export const provinceOf = (code: string): string => code.slice(0, 2).padEnd(6, '0')
 
 /** Is this place in the province the platform serves? */
-export const isInside = (code: string): boolean => code === '' || code.startsWith('53')
+export const isInside = (code: string): boolean => code === '' || isInProvince(code)

@@ -13,6 +13,7 @@ import { putReport, putReportFile } from '#contract/reports'
 import type { Spot } from '#procedures'
 import type { Sentence } from '#rules'
 import { call, Problem } from '../../shared/client.ts'
+import { findRegion } from '../../shared/installation.ts'
 import { keep, kept, newId, ofAccount } from '../../shared/device.ts'
 import { word } from '../../shared/i18n.ts'
 import { sync } from '../../shared/offline/offline.ts'
@@ -199,7 +200,7 @@ export const reporterOf = ({ signed, name, phone }: Draft) => ({ name: signed ==
 /** The one village or township that is called so; of several, nobody but its owner can choose. */
 async function findPlace(q = ''): Promise<Pick<Place, 'code'> | undefined> {
   if (q.trim() === '') return undefined
-  const { items } = await call(searchAreas, { query: { q: q.trim(), within: '530000000000', limit: 2 } }, patience())
+  const { items } = await call(searchAreas, { query: { q: q.trim(), within: findRegion()?.served?.code, limit: 2 } }, patience())
   return items.length === 1 ? items[0] : undefined
 }
 

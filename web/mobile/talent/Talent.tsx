@@ -1,6 +1,7 @@
 /** One's talent card: what is being done, what may be claimed and why, and what may not. */
 import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
+import { listProcedures } from '#contract/procedures'
 import { getMyTalentCard } from '#contract/talents'
 import { showDay } from '../../shared/dates.ts'
 import { addWords, useLanguage, useSay, useT } from '../../shared/i18n.ts'
@@ -22,6 +23,7 @@ export function Talent({ service }: { service: string | undefined }) {
   const t = useT()
   const say = useSay()
   const asked = useOperation(getMyTalentCard, {})
+  const isOffered = useOperation(listProcedures, {}).data?.items.some(({ code }) => code === 'talent') !== false
   const card = asked.data?.card
   const chosen = card?.policies.find(({ code }) => code === service)
   if (chosen !== undefined) {
@@ -31,7 +33,12 @@ export function Talent({ service }: { service: string | undefined }) {
   return (
     <Page title={t('talent.title')} back="/services">
       {card === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {card === null && <Rows rows={[{ href: '/services/talent', name: t('talent.none'), note: t('talent.how') }]} />}
+      {card === null &&
+        (isOffered ? (
+          <Rows rows={[{ href: '/services/talent', name: t('talent.none'), note: t('talent.how') }]} />
+        ) : (
+          <p>{t('talent.none')}</p>
+        ))}
       {card && <Held card={card} />}
     </Page>
   )

@@ -2,6 +2,7 @@
 import { useRef, useState } from 'react'
 import { listChildAreas } from '#contract/areas'
 import { useT } from '../i18n.ts'
+import { useRegion } from '../installation.ts'
 import { useOperation } from '../query.ts'
 import { Failed, Loading } from '../states.tsx'
 import { placeOf } from './places.ts'
@@ -12,9 +13,12 @@ interface Area {
   name: string
 }
 
+/** Starts at the served area. */
 export function AreaGrid({ onArea }: { onArea: (area: Area) => void }) {
   const t = useT()
-  return <AreaSteps top={{ code: '530000000000', name: t('shared.map.province') }} onStep={(area, isLast) => isLast && onArea(area)} />
+  const served = useRegion()?.served
+  if (!served) return <p className="quiet">{t('shared.map.noAreas')}</p>
+  return <AreaSteps top={{ code: served.code, name: served.shortName }} onStep={(area, isLast) => isLast && onArea(area)} />
 }
 
 /** A brick holds two characters: those before 市 or 州, so 西双版纳 is 版纳, as people say. */
@@ -27,6 +31,9 @@ export function AreaSteps({ top, onStep }: { top: Area; onStep: (area: Area, isL
   const way = useRef<HTMLDivElement>(null)
   const here = below.at(-1) ?? top
   const { data, error, refetch } = useOperation(listChildAreas, { params: { code: here.code } })
+  const region = useRegion()
+  // In a municipality the districts come first, without the level that only groups them.
+  const items = here.code === region?.province.code.padEnd(12, '0') ? region.divisions : data?.items
   /** @param trail the new way below the top; none for an area that ends it */
   function step({ code, name }: Area, trail?: Area[]) {
     setLast(code)
@@ -45,9 +52,9 @@ export function AreaSteps({ top, onStep }: { top: Area; onStep: (area: Area, isL
           </button>
         ))}
       </div>
-      {data === undefined && (error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />)}
-      <div className={data?.items[0]?.level === 'PREFECTURE' ? 'area-bricks' : 'area-tiles'} role="group" aria-label={here.name}>
-        {data?.items.map(({ code, shortName: name, children }) => {
+      {items === undefined && (error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />)}
+      <div className={placeOf(items?.[0]?.code ?? '') === undefined ? 'area-tiles' : 'area-bricks'} role="group" aria-label={here.name}>
+        {items?.map(({ code, shortName: name, children }) => {
           const area = { code, name }
           const place = placeOf(area.code)
           return (

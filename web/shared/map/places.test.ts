@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { mapColumns, mapRows, placeOf, prefectureCodes } from './places.ts'
+import { layOut, mapColumns, mapRows, placeOf, prefectureCodes } from './places.ts'
 
 test('all sixteen prefectures have a place of their own on the map', () => {
   expect(prefectureCodes).toHaveLength(16)
@@ -36,4 +36,12 @@ test('neighbours on the ground are neighbours on the map', () => {
 test('a county or another province is not a prefecture of the map', () => {
   expect(placeOf('532530000000')).toBeUndefined()
   expect(placeOf('510100000000')).toBeUndefined()
+})
+
+test('Yunnan keeps its drawn layout, and the 38 districts of Chongqing get a grid without overlaps', () => {
+  expect(layOut(prefectureCodes).find(({ code }) => code === '5328')).toEqual({ code: '5328', row: 5, column: 7 })
+  const places = layOut(Array.from({ length: 38 }, (_, index) => String(500_101 + index)))
+  const cells = places.flatMap(({ row, column }) => [`${row}/${column}`, `${row}/${column + 1}`])
+  expect(new Set(cells).size).toBe(76)
+  expect(Math.max(...places.map(({ column }) => column + 1))).toBe(mapColumns)
 })

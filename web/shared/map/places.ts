@@ -1,5 +1,5 @@
 /**
- * Where each of the sixteen prefectures stands on the tile map. Rows run north to south and are laid like bricks: every second row is
+ * Where each of Yunnan's sixteen prefectures stands on the tile map; other provinces get a generated grid. Rows run north to south and are laid like bricks: every second row is
  * shifted by half a tile, so that neighbours on the map are neighbours on the ground (Pu'er touches Xishuangbanna, Qujing lies below Zhaotong).
  */
 
@@ -45,4 +45,17 @@ export function placeOf(areaCode: string): Place | undefined {
   const code = areaCode.slice(0, 4)
   const place = /^\d{4}0*$/.test(areaCode) ? prefectures[code] : undefined
   return place && { code, ...place }
+}
+
+/** Yunnan's prefectures where they lie; any other areas in rows of bricks, in the given order. @param codes area codes without trailing zeros */
+export function layOut(codes: readonly string[]): Place[] {
+  if (codes.every((code) => placeOf(code) !== undefined)) return prefectureCodes.flatMap((code) => placeOf(code) ?? [])
+  // Every second row is shifted by half a tile and holds one tile less.
+  const perRow = mapColumns / 2
+  return codes.map((code, index) => {
+    const [pair, offset] = [Math.floor(index / (2 * perRow - 1)), index % (2 * perRow - 1)]
+    return offset < perRow
+      ? { code, row: 2 * pair + 1, column: 2 * offset + 1 }
+      : { code, row: 2 * pair + 2, column: 2 * (offset - perRow) + 2 }
+  })
 }

@@ -25,6 +25,7 @@ import {
 } from '#rules'
 import type { Problem } from '../client.ts'
 import { dayOf, momentAt } from '../dates.ts'
+import { useHolidaySchedules } from '../installation.ts'
 import { useOperation } from '../query.ts'
 
 export type GatheringRow = z.output<typeof RowShape>
@@ -53,13 +54,15 @@ export function useYear(organisationId: string, year: string): { data: YearOf | 
   const duties = useOperation(listDuties, { params, query: { from, limit: 200 } })
   const gatherings = useOperation(listGatherings, { params, query: { reach: 'own', from, until, limit: 200 } })
   const asked = [basis, duties, gatherings]
+  const schedules = useHolidaySchedules()
   // A year of lunar dates takes a few milliseconds, so it is worked out once for each answer.
   const data = useMemo(() => {
     if (basis.data === undefined || duties.data === undefined || gatherings.data === undefined) return undefined
     const rows = gatherings.data.items
     const calendar = calendarOf(`${year}-01-01`, `${year}-12-31`, basis.data)
     return { organisationId, year, today: todayIs(), basis: basis.data, duties: duties.data.items, rows, calendar }
-  }, [basis.data, duties.data, gatherings.data, organisationId, year])
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- `calendarOf` reads the schedules
+  }, [basis.data, duties.data, gatherings.data, organisationId, year, schedules])
   return {
     data,
     error: data === undefined ? (asked.find(({ error }) => error !== null)?.error ?? null) : null,

@@ -1,0 +1,78 @@
+/** Public facts of the installation that pages need without a network and without a session: its region and its holiday schedules. */
+import { useEffect, useSyncExternalStore } from 'react'
+import { listHolidaySchedules } from '#contract/holidays'
+import type { Operation, ReturnsOf } from '#contract/operation'
+import { getRegion } from '#contract/provisions'
+import { setEnteredSchedules } from '#rules'
+import { addressOf } from './client.ts'
+import { keep, kept } from './device.ts'
+
+/** The last answer of a public operation, kept in local storage. @param onValue runs before subscribers hear of a new value */
+function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, onValue?: (value: ReturnsOf<O>) => void) {
+  const listeners = new Set<() => void>()
+  let value: ReturnsOf<O> | undefined
+  let json: string | null = null
+  let loading: Promise<void> | undefined
+
+  function set(next: string | null): void {
+    if (next === null || next === json) return
+    value = JSON.parse(next) as ReturnsOf<O>
+    json = next
+    keep(name, next)
+    onValue?.(value)
+    for (const listener of listeners) listener()
+  }
+
+  async function load(): Promise<void> {
+    try {
+      if (json === null) set(kept(name))
+    } catch {
+      keep(name, null)
+    }
+    // Not through `call`, which gives the device an id and so makes the next start look for a session.
+    const answer = await fetch(addressOf(operation, {}))
+    if (answer.ok) set(await answer.text())
+  }
+
+  /** Fetches the value again. Without a network the stored one stays. */
+  const refresh = (): Promise<void> =>
+    (loading ??= load()
+      .catch(() => {})
+      .finally(() => (loading = undefined)))
+
+  function subscribe(listener: () => void): () => void {
+    listeners.add(listener)
+    return () => listeners.delete(listener)
+  }
+
+  return { get: () => value, refresh, subscribe }
+}
+
+const region = stored('region', getRegion)
+const holidays = stored('holidays', listHolidaySchedules, ({ items }) => setEnteredSchedules(items))
+
+export type Region = ReturnsOf<typeof getRegion>
+
+/** Reads the stored facts at once and fetches new ones. Never rejects. */
+export async function refreshInstallation(): Promise<void> {
+  await Promise.all([region.refresh(), holidays.refresh()])
+}
+
+/** The region outside a component; undefined until this device has reached the platform once. */
+export const findRegion = region.get
+
+/** The province and the served area; undefined until this device has reached the platform once. */
+export function useRegion(): Region | undefined {
+  // The page may have started before set-up, or without a network.
+  useEffect(() => void (region.get()?.served ?? region.refresh()), [])
+  return useSyncExternalStore(region.subscribe, region.get)
+}
+
+/** Is the area in the installation's province? */
+export const isInProvince = (areaCode: string): boolean => areaCode.slice(0, 2) === region.get()?.province.code
+
+/** Refreshes the schedules that `#rules` counts with. @returns a value that changes when they do, for the dependencies of a memo */
+export function useHolidaySchedules(): ReturnsOf<typeof listHolidaySchedules> | undefined {
+  useEffect(() => void holidays.refresh(), [])
+  return useSyncExternalStore(holidays.subscribe, holidays.get)
+}
