@@ -89,6 +89,7 @@ const CarryOthers = lazy(async () => ({ default: (await carry()).CarryOthers }))
 const CarryOut = lazy(async () => ({ default: (await carry()).CarryOut }))
 const Door = lazy(async () => ({ default: (await carry()).Door }))
 const Pass = lazy(async () => ({ default: (await carry()).Pass }))
+const ShortLink = lazy(async () => ({ default: (await import('./ShortLink.tsx')).ShortLink }))
 const Rate = lazy(async () => ({ default: (await import('./ratings/Rate.tsx')).RateByLink }))
 const Reviews = lazy(async () => ({ default: (await import('./reviews/Reviews.tsx')).Reviews }))
 const Appraisal = lazy(async () => ({ default: (await import('./appraisal/Appraisal.tsx')).Appraisal }))
@@ -171,6 +172,7 @@ export function Mobile() {
         </Route>
         <Route path="/snap/:id?">{({ id }: { id?: string }) => <Snap key={id} id={id} />}</Route>
         <Route path="/rate/:id">{({ id = '' }: { id?: string }) => <Rate caseId={id} />}</Route>
+        <Route path="/c" component={ShortLink} />
         <Route path="/invited/:id">{({ id = '' }: { id?: string }) => <Invited key={id} invitationId={id} />}</Route>
         <Route path="/nearby">
           <Near back="/" />

@@ -8,7 +8,7 @@ import './proof.css'
 
 interface Ways {
   hasPassword: boolean
-  /** False on a real intranet. */
+  /** False on a real intranet, and while there is no SMS provider. */
   hasCodes: boolean
 }
 

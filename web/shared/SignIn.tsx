@@ -1,13 +1,19 @@
 /** Signing in: phone and code, or password; in the demo its people, one tap each. The same page for all three faces. */
-import { useId, useState, type FormEvent, type ReactNode } from 'react'
+import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 'react'
 import { listDemoPeople, requestCode, signIn } from '#contract/identity'
 import { Problem } from './client.ts'
 import { phoneIn } from './digits.ts'
 import { deviceId } from './device.ts'
-import { setLanguage, useLanguage, useT } from './i18n.ts'
+import { addWords, setLanguage, useLanguage, useT } from './i18n.ts'
+import en from './i18n/en/signIn.json'
+import zh from './i18n/zh/signIn.json'
 import { chooseElder, useElder } from './looks.ts'
 import { useAction, useOperation } from './query.ts'
 import './sign-in.css'
+
+addWords({ signIn: zh }, { signIn: en })
+
+const Activate = lazy(async () => ({ default: (await import('./Activate.tsx')).Activate }))
 
 interface SignInProps {
   face: 'mobile' | 'console' | 'screen'
@@ -50,7 +56,10 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
   const isInside = here?.zone === 'intranet'
   const [chosen, setWay] = useState<'code' | 'password'>('code')
   // The intranet sends no codes; the people of its demo come in by one tap.
-  const way = isInside ? 'password' : chosen
+  const hasCodes = !isInside && here?.withoutSms !== true
+  const way = hasCodes ? chosen : 'password'
+  // The QR code on a slip leads to `/?activate`.
+  const [isActivating, setActivating] = useState(() => new URLSearchParams(location.search).has('activate'))
   /** The end of the identity number, where several have left this telephone. */
   const [idEnd, setIdEnd] = useState('')
   /** Of somebody who comes for the first time. */
@@ -103,121 +112,138 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
         </header>
         <p className="quiet">{t(isInside ? 'shared.signIn.inside' : 'shared.signIn.holds')}</p>
         {above}
-        <h1>{t('shared.signIn.title')}</h1>
-        {ended && <p role="status">{t('shared.signIn.ended')}</p>}
-        <form onSubmit={submit} noValidate>
-          <label htmlFor={ids.phone}>{t('shared.signIn.phone')}</label>
-          <input
-            id={ids.phone}
-            type="tel"
-            inputMode="numeric"
-            autoComplete="tel"
-            value={phone}
-            aria-invalid={problem?.of('body.phone') !== undefined}
-            aria-describedby={problem ? ids.problem : undefined}
-            onChange={(event) => {
-              setPhone(phoneIn(event.target.value))
-              setIdEnd('')
-              setSent(undefined)
-            }}
-          />
-          {(sent !== undefined || way === 'password') && (
-            <>
-              <label htmlFor={ids.secret}>{t(way === 'code' ? 'shared.signIn.code' : 'shared.signIn.password')}</label>
+        {isActivating ? (
+          <Suspense>
+            <Activate initialPhone={phone} deviceName={deviceName()} onSignedIn={onSignedIn} onBack={() => setActivating(false)} />
+          </Suspense>
+        ) : (
+          <>
+            <h1>{t('shared.signIn.title')}</h1>
+            {ended && <p role="status">{t('shared.signIn.ended')}</p>}
+            <form onSubmit={submit} noValidate>
+              <label htmlFor={ids.phone}>{t('shared.signIn.phone')}</label>
               <input
-                id={ids.secret}
-                type={way === 'code' ? 'text' : 'password'}
-                inputMode={way === 'code' ? 'numeric' : 'text'}
-                autoComplete={way === 'code' ? 'one-time-code' : 'current-password'}
-                maxLength={way === 'code' ? 10 : 200}
-                value={secret}
-                onChange={(event) => setSecret(event.target.value)}
-              />
-            </>
-          )}
-          {sent !== undefined && way === 'code' && (idEnd !== '' || problem?.code === 'WHICH_MEMBER') && (
-            <>
-              <label htmlFor={ids.idEnd}>{t('shared.signIn.idEnd')}</label>
-              <input
-                id={ids.idEnd}
-                autoComplete="off"
-                maxLength={4}
-                value={idEnd}
+                id={ids.phone}
+                type="tel"
+                inputMode="numeric"
+                autoComplete="tel"
+                value={phone}
+                aria-invalid={problem?.of('body.phone') !== undefined}
                 aria-describedby={problem ? ids.problem : undefined}
-                onChange={(event) => setIdEnd(event.target.value.trim())}
-              />
-            </>
-          )}
-          {sent !== undefined && way === 'code' && (name !== '' || problem?.code === 'NEW_HERE') && (
-            <>
-              <label htmlFor={ids.name}>{t('shared.signIn.name')}</label>
-              <input
-                id={ids.name}
-                autoComplete="name"
-                maxLength={60}
-                value={name}
-                aria-describedby={problem ? ids.problem : undefined}
-                onChange={(event) => setName(event.target.value)}
-              />
-            </>
-          )}
-          {way === 'password' && <p className="sign-in-sent">{t(isInside ? 'shared.signIn.handedOut' : 'shared.signIn.forgotten')}</p>}
-          {sent !== undefined && way === 'code' && (
-            <p className="sign-in-sent" role="status">
-              {sent}
-            </p>
-          )}
-          {problem && (
-            <p id={ids.problem} className="sign-in-problem" role="alert">
-              {problem.fields[0]?.message ?? problem.message}
-            </p>
-          )}
-          {/* Said to everybody: which numbers are known here is nobody's business. */}
-          {problem?.code === 'SIGN_IN_REFUSED' && !isInside && <p className="sign-in-sent">{t('shared.signIn.notOpen')}</p>}
-          <button type="submit" className="button" disabled={entering.busy || asking.busy}>
-            {t(sent === undefined && way === 'code' ? 'shared.signIn.ask' : 'shared.signIn.enter')}
-          </button>
-          <div className="sign-in-other">
-            {!isInside && (
-              <button
-                type="button"
-                className="text"
-                onClick={() => {
-                  setWay(way === 'code' ? 'password' : 'code')
-                  setSecret('')
+                onChange={(event) => {
+                  setPhone(phoneIn(event.target.value))
+                  setIdEnd('')
                   setSent(undefined)
-                  entering.reset()
                 }}
-              >
-                {t(way === 'code' ? 'shared.signIn.byPassword' : 'shared.signIn.byCode')}
+              />
+              {(sent !== undefined || way === 'password') && (
+                <>
+                  <label htmlFor={ids.secret}>{t(way === 'code' ? 'shared.signIn.code' : 'shared.signIn.password')}</label>
+                  <input
+                    id={ids.secret}
+                    type={way === 'code' ? 'text' : 'password'}
+                    inputMode={way === 'code' ? 'numeric' : 'text'}
+                    autoComplete={way === 'code' ? 'one-time-code' : 'current-password'}
+                    maxLength={way === 'code' ? 10 : 200}
+                    value={secret}
+                    onChange={(event) => setSecret(event.target.value)}
+                  />
+                </>
+              )}
+              {sent !== undefined && way === 'code' && (idEnd !== '' || problem?.code === 'WHICH_MEMBER') && (
+                <>
+                  <label htmlFor={ids.idEnd}>{t('shared.signIn.idEnd')}</label>
+                  <input
+                    id={ids.idEnd}
+                    autoComplete="off"
+                    maxLength={4}
+                    value={idEnd}
+                    aria-describedby={problem ? ids.problem : undefined}
+                    onChange={(event) => setIdEnd(event.target.value.trim())}
+                  />
+                </>
+              )}
+              {sent !== undefined && way === 'code' && (name !== '' || problem?.code === 'NEW_HERE') && (
+                <>
+                  <label htmlFor={ids.name}>{t('shared.signIn.name')}</label>
+                  <input
+                    id={ids.name}
+                    autoComplete="name"
+                    maxLength={60}
+                    value={name}
+                    aria-describedby={problem ? ids.problem : undefined}
+                    onChange={(event) => setName(event.target.value)}
+                  />
+                </>
+              )}
+              {way === 'password' && (
+                <p className="sign-in-sent">
+                  {t(hasCodes ? 'shared.signIn.forgotten' : isInside ? 'shared.signIn.handedOut' : 'signIn.withoutSms')}
+                </p>
+              )}
+              {sent !== undefined && way === 'code' && (
+                <p className="sign-in-sent" role="status">
+                  {sent}
+                </p>
+              )}
+              {problem && (
+                <p id={ids.problem} className="sign-in-problem" role="alert">
+                  {problem.fields[0]?.message ?? problem.message}
+                </p>
+              )}
+              {/* Said to everybody: which numbers are known here is nobody's business. */}
+              {problem?.code === 'SIGN_IN_REFUSED' && !isInside && <p className="sign-in-sent">{t('shared.signIn.notOpen')}</p>}
+              <button type="submit" className="button" disabled={entering.busy || asking.busy}>
+                {t(sent === undefined && way === 'code' ? 'shared.signIn.ask' : 'shared.signIn.enter')}
               </button>
-            )}
-            <button
-              type="button"
-              className="text"
-              lang={language === 'zh' ? 'en' : 'zh-CN'}
-              onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}
-            >
-              {language === 'zh' ? 'English' : '中文'}
-            </button>
-            {face === 'mobile' && (
-              <button type="button" className="text" aria-pressed={elder} onClick={() => chooseElder(!elder)}>
-                {t(elder ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
-              </button>
-            )}
-          </div>
-          {face === 'mobile' && (
-            <a href="/snap" className="button outline wide">
-              {t('shared.signIn.snap')}
-            </a>
-          )}
-          {face === 'mobile' && (
-            <p className="sign-in-sent">
-              <a href="/items">{t('shared.signIn.items')}</a> · <a href="/agencies">{t('shared.signIn.whoToAsk')}</a> ·{' '}
-              <a href="/follow">{t('shared.signIn.follow')}</a> · <a href="/news">{t('shared.signIn.news')}</a>
-            </p>
-          )}
-        </form>
+              <div className="sign-in-other">
+                {hasCodes && (
+                  <button
+                    type="button"
+                    className="text"
+                    onClick={() => {
+                      setWay(way === 'code' ? 'password' : 'code')
+                      setSecret('')
+                      setSent(undefined)
+                      entering.reset()
+                    }}
+                  >
+                    {t(way === 'code' ? 'shared.signIn.byPassword' : 'shared.signIn.byCode')}
+                  </button>
+                )}
+                {!isInside && (
+                  <button type="button" className="text" onClick={() => setActivating(true)}>
+                    {t('signIn.byActivation')}
+                  </button>
+                )}
+                <button
+                  type="button"
+                  className="text"
+                  lang={language === 'zh' ? 'en' : 'zh-CN'}
+                  onClick={() => void setLanguage(language === 'zh' ? 'en' : 'zh')}
+                >
+                  {language === 'zh' ? 'English' : '中文'}
+                </button>
+                {face === 'mobile' && (
+                  <button type="button" className="text" aria-pressed={elder} onClick={() => chooseElder(!elder)}>
+                    {t(elder ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
+                  </button>
+                )}
+              </div>
+              {face === 'mobile' && (
+                <a href="/snap" className="button outline wide">
+                  {t('shared.signIn.snap')}
+                </a>
+              )}
+              {face === 'mobile' && (
+                <p className="sign-in-sent">
+                  <a href="/items">{t('shared.signIn.items')}</a> · <a href="/agencies">{t('shared.signIn.whoToAsk')}</a> ·{' '}
+                  <a href="/follow">{t('shared.signIn.follow')}</a> · <a href="/news">{t('shared.signIn.news')}</a>
+                </p>
+              )}
+            </form>
+          </>
+        )}
       </section>
       <DemoPeople face={face} busy={entering.busy || asking.busy} onChoose={(number) => void enterAs(number).catch(() => {})} />
     </main>

@@ -160,7 +160,7 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
     <Here value={session}>
       {children}
       <Suspense>
-        <Proof hasPassword={me.hasPassword} hasCodes={me.zone !== 'intranet' || me.demo} />
+        <Proof hasPassword={me.hasPassword} hasCodes={(me.zone !== 'intranet' || me.demo) && me.withoutSms !== true} />
       </Suspense>
     </Here>
   )

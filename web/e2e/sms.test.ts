@@ -1,0 +1,76 @@
+/** 短信设置 and 激活码 on the demo: from the settings to the log, and from a printed slip to a signed-in phone. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { sql, transact } from '#platform'
+import { type Faces, inBothThemes, openFaces } from './faces.ts'
+
+let faces: Faces
+let admin: string
+beforeAll(async () => {
+  faces = await openFaces()
+  const found = await transact(faces.house.jobsPool, (ctx) =>
+    ctx.get(sql<{ name: string }>`
+      select d.name from identity.demo_person d join platform.account a on a.name = d.name join platform.post p on p.account_id = a.id
+      join organisations.organisation o on o.id = p.node_id where o.parent_id is null and p.role = 'ORG_DEPARTMENT' order by d.place limit 1`),
+  )
+  admin = found.name
+})
+afterAll(() => faces.close())
+
+test('a top administrator saves a provider, sends a test message and finds it in the log', async () => {
+  const page = await faces.openAs(admin, '/console/sms', { size: 'console' })
+  await page.getByLabel('中国移动云MAS').check()
+  await page.getByRole('button', { name: '保存设置' }).click()
+  await page.getByText('请填写以 https:// 开头的完整接口地址。').waitFor()
+  const values = { 接口地址: 'http://127.0.0.1:9', 集团客户名称: '县委组织部', 接口账号: 'zzb', 接口密码: 'secret', 签名编码: 'Ab3dEf9hK' }
+  for (const [label, value] of Object.entries(values)) await page.getByLabel(label).fill(value)
+  await page.getByRole('button', { name: '保存设置' }).click()
+  await page.getByText('已保存，请发送测试短信。').waitFor()
+  await page.getByLabel('接收手机号').fill('19800000077')
+  await page.getByRole('button', { name: '发送测试短信' }).click()
+  await page.getByText('演示环境不实际发送短信。').waitFor()
+  await inBothThemes(page, 'sms-settings')
+  await page.getByRole('tab', { name: '发送记录' }).click()
+  await page.getByText('isv.MOBILE_NUMBER_ILLEGAL').waitFor()
+  await inBothThemes(page, 'sms-log')
+  await page.getByLabel('输入完整手机号查询').fill('19800000077')
+  await page.keyboard.press('Enter')
+  await expect.poll(() => page.locator('.ant-table-row').allInnerTexts()).toEqual([expect.stringContaining('198****0077')])
+})
+
+test('a printed code lets a post holder set a password on the phone', async () => {
+  const { identity } = faces.house.services
+  await transact(faces.house.jobsPool, async (ctx) => {
+    const { id: nodeId } = await ctx.get(
+      sql<{ id: string }>`select id from organisations.organisation where kind = 'BRANCH' order by path limit 1`,
+    )
+    const accountId = (await identity.openAccount(ctx, { name: '新任记录人', phone: '19800000078', subjectId: null })) ?? ''
+    await identity.putPost(ctx, { accountId, role: 'RECORDER', nodeId })
+  })
+  const page = await faces.openAs(admin, '/console/activation', { size: 'console' })
+  await page.locator('.ant-table-row').first().waitFor()
+  await inBothThemes(page, 'activation')
+  await page.getByLabel('搜索姓名').fill('新任记录人')
+  await page.keyboard.press('Enter')
+  await expect.poll(() => page.locator('.ant-table-row').count()).toBe(1)
+  await page.getByRole('button', { name: '生成激活码', exact: true }).click()
+  const code = await page.locator('.activation-code').innerText()
+  await inBothThemes(page, 'activation-slips')
+
+  const phone = await faces.open('/')
+  await phone.getByRole('button', { name: '用激活码登录' }).click()
+  await phone.getByRole('heading', { name: '激活账号' }).waitFor()
+  const values = { 手机号: '19800000078', 激活码: code, 设置密码: 'a long password', 确认密码: 'a long password' }
+  for (const [label, value] of Object.entries(values)) await phone.getByLabel(label).fill(value)
+  await inBothThemes(phone, 'activate')
+  await phone.getByRole('button', { name: '激活并登录' }).click()
+  await phone.locator('.sign-in').waitFor({ state: 'detached' })
+})
+
+test('the fixed address of a text message says when a code is wrong', async () => {
+  const page = await faces.open('/c')
+  await page.getByLabel('收到短信的手机号').fill('19800000079')
+  await page.getByLabel('查询码').fill('ABC234')
+  await page.getByRole('button', { name: '查询', exact: true }).click()
+  await page.getByText('手机号或查询码不正确').waitFor()
+  await inBothThemes(page, 'sms-short-link')
+})

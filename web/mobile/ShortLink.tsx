@@ -1,0 +1,43 @@
+/** `/c`, the fixed address in text messages: mobile number and short code lead to the personal link that a message may not carry. */
+import { type FormEvent, useState } from 'react'
+import { openSmsLink } from '#contract/sms'
+import { phoneIn } from '../shared/digits.ts'
+import { addWords, useT } from '../shared/i18n.ts'
+import en from '../shared/i18n/en/shortLink.json'
+import zh from '../shared/i18n/zh/shortLink.json'
+import { useAction } from '../shared/query.ts'
+import { Fields } from './parts/Fields.tsx'
+import { Page } from './parts/Page.tsx'
+import { Wrong } from './parts/Wrong.tsx'
+
+addWords({ shortLink: zh }, { shortLink: en })
+
+export function ShortLink() {
+  const t = useT()
+  const [values, setValues] = useState({ phone: '', key: '' })
+  const { run, busy, problem } = useAction(openSmsLink)
+
+  async function submit(event: FormEvent) {
+    event.preventDefault()
+    location.replace((await run({ body: { phone: phoneIn(values.phone), key: values.key } })).link)
+  }
+
+  return (
+    <Page title={t('shortLink.title')} back="/">
+      <form className="card" onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
+        <Fields
+          asks={{
+            phone: { type: 'text', label: t('shortLink.phone'), longest: 20 },
+            key: { type: 'text', label: t('shortLink.key'), longest: 6 },
+          }}
+          value={values}
+          change={(part) => setValues({ ...values, ...part })}
+        />
+        <Wrong problem={problem} />
+        <button type="submit" className="button wide" disabled={busy}>
+          {t('shortLink.open')}
+        </button>
+      </form>
+    </Page>
+  )
+}
