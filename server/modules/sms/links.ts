@@ -18,15 +18,15 @@ export async function shortenLink(ctx: Context, secrets: Secrets, phone: string,
 /** @throws DomainError NOT_FOUND; TOO_MANY_ATTEMPTS after 10 wrong keys in an hour for one number, or 600 from one network */
 export async function resolveLink(ctx: Context, secrets: Secrets, phone: string, key: string, network: string): Promise<string> {
   const limits = [
-    ['sms link', secrets.passing('phone', phone), 10, 3600],
-    ['sms link', secrets.passing('network', network), 600, 3600],
-  ] as const
-  for (const limit of limits) await refuseSpent(ctx, ...limit)
+    { key: secrets.passing('phone', phone), most: 10 },
+    { key: secrets.passing('network', network), most: 600 },
+  ]
+  for (const limit of limits) await refuseSpent(ctx, 'sms link', limit.key, limit.most, 3600)
   const row = await ctx.find(sql<{ linkSealed: Buffer }>`
     select link_sealed from sms.link
     where key_hash = any(${secrets.lookups('sms link', `${phone} ${key.toUpperCase()}`)}::bytea[]) and expires_on >= platform.today()`)
   if (row !== undefined) return secrets.open(row.linkSealed)
-  for (const limit of limits) await attempt(ctx, ...limit)
+  for (const limit of limits) await attempt(ctx, 'sms link', limit.key, limit.most, 3600)
   throw new DomainError('NOT_FOUND', {
     sentence: {
       zh: '手机号或查询码不正确，或已过期。请对照短信重新填写。',
