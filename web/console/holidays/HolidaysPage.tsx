@@ -47,7 +47,13 @@ export function HolidaysPage() {
           onClose={() => setEditedYear(undefined)}
         />
       ) : schedule === undefined ? (
-        <Alert type="warning" showIcon title={t('holidays.missing', { year })} description={t('holidays.missingHint')} />
+        <Alert
+          type="warning"
+          showIcon
+          style={{ background: 'var(--surface)' }}
+          title={t('holidays.missing', { year })}
+          description={t('holidays.missingHint')}
+        />
       ) : (
         <>
           <Summary schedule={schedule} updatedAt={entered?.updatedAt} />

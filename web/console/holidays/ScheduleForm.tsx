@@ -58,7 +58,10 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
         </Field>
         <HolidayRows holidays={holidays} onChange={(next) => change({ holidays: next })} />
         <WorkdayRows workdays={workdays} onChange={(next) => change({ workdays: next })} />
-        {(submitted || isComplete) && [...new Set(problems)].map((text) => <Alert key={text} type="error" showIcon title={text} />)}
+        {(submitted || isComplete) &&
+          [...new Set(problems)].map((text) => (
+            <Alert key={text} type="error" showIcon style={{ background: 'var(--surface)' }} title={text} />
+          ))}
         <Refusal problem={saving.problem} />
         <div className="buttons">
           <Button type="primary" htmlType="submit" loading={saving.busy}>

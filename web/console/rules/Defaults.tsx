@@ -26,7 +26,15 @@ export function DefaultNotice({ organisation, rule }: { organisation: Organisati
   if (defaultReason === null) return null
   if (confirmation !== null) {
     const description = t('ruleDefaults.confirmedBy', { name: confirmation.byName, day: showDay(confirmation.confirmedAt, language) })
-    return <Alert type="success" showIcon title={t('ruleDefaults.confirmed')} description={description} />
+    return (
+      <Alert
+        type="success"
+        showIcon
+        style={{ background: 'var(--surface)' }}
+        title={t('ruleDefaults.confirmed')}
+        description={description}
+      />
+    )
   }
   const confirm = () => void confirming.run({ params: { organisationId: organisation.id }, body: { ruleIds: [id] } }).catch(() => {})
   const description = (
@@ -42,7 +50,15 @@ export function DefaultNotice({ organisation, rule }: { organisation: Organisati
       <Refusal problem={confirming.problem} />
     </>
   )
-  return <Alert type="warning" showIcon title={t('ruleDefaults.unconfirmed')} description={description} />
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      style={{ background: 'var(--surface)' }}
+      title={t('ruleDefaults.unconfirmed')}
+      description={description}
+    />
+  )
 }
 
 /** Confirms all listed defaults at once. */
