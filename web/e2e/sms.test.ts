@@ -34,7 +34,7 @@ test('a top administrator saves a provider, sends a test message and finds it in
   await inBothThemes(page, 'sms-log')
   await page.getByLabel('输入完整手机号查询').fill('19800000077')
   await page.keyboard.press('Enter')
-  await expect.poll(() => page.locator('.ant-table-row').allInnerTexts()).toEqual([expect.stringContaining('198****0077')])
+  await expect.poll(() => page.locator('.rows tbody tr').allInnerTexts()).toEqual([expect.stringContaining('198****0077')])
 })
 
 test('a printed code lets a post holder set a password on the phone', async () => {
@@ -47,11 +47,11 @@ test('a printed code lets a post holder set a password on the phone', async () =
     await identity.putPost(ctx, { accountId, role: 'RECORDER', nodeId })
   })
   const page = await faces.openAs(admin, '/console/activation', { size: 'console' })
-  await page.locator('.ant-table-row').first().waitFor()
+  await page.locator('.rows tbody tr').first().waitFor()
   await inBothThemes(page, 'activation')
   await page.getByLabel('搜索姓名').fill('新任记录人')
   await page.keyboard.press('Enter')
-  await expect.poll(() => page.locator('.ant-table-row').count()).toBe(1)
+  await expect.poll(() => page.locator('.rows tbody tr').count()).toBe(1)
   await page.getByRole('button', { name: '生成激活码', exact: true }).click()
   const code = await page.locator('.activation-code').innerText()
   await inBothThemes(page, 'activation-slips')
@@ -64,6 +64,24 @@ test('a printed code lets a post holder set a password on the phone', async () =
   await inBothThemes(phone, 'activate')
   await phone.getByRole('button', { name: '激活并登录' }).click()
   await phone.locator('.sign-in').waitFor({ state: 'detached' })
+})
+
+test('a branch’s slips are printed ten to a sheet, and a reset waits for a second person', async () => {
+  const page = await faces.openAs(admin, '/console/activation', { size: 'console' })
+  await page.getByRole('row', { name: '新任记录人' }).getByRole('button', { name: '重置账号' }).click()
+  await page.getByLabel('重置原因').fill('忘记密码')
+  await page.getByRole('button', { name: '提交复核' }).click()
+  await page.getByText('已提交，等另一个人').waitFor()
+  await inBothThemes(page, 'activation-reset')
+  await page.getByRole('combobox', { name: '党组织或办事机构' }).fill('龙山村')
+  await page.locator('.ant-select-item-option', { hasText: '龙山村党支部' }).first().click()
+  await page.getByRole('button', { name: '批量生成激活码' }).click()
+  await page.getByRole('button', { name: '确定' }).click()
+  await page.getByRole('button', { name: '打印激活码' }).waitFor()
+  const slips = await page.locator('.activation-slip').count()
+  const sheets = (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length
+  expect(slips).toBeGreaterThan(1)
+  expect(sheets).toBe(Math.ceil(slips / 10))
 })
 
 test('the fixed address of a text message says when a code is wrong', async () => {

@@ -29,7 +29,7 @@ const newPhone = () => `196${String((count += 1)).padStart(8, '0')}`
 
 async function addMember(name: string, phone: string | null = newPhone()) {
   const params = { organisationId: app.node('甲村党支部').id, memberId: randomUUID() }
-  await secretary.call(putMember, { params, body: memberBody({ name, phone }) })
+  await secretary.call(putMember, { params, body: memberBody({ name, phone, sharesPhone: true }) })
   return { id: params.memberId, phone: phone ?? '' }
 }
 

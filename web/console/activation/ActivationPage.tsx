@@ -1,5 +1,5 @@
 /** 激活码: who has an account, and printed codes for those who have never signed in. */
-import { Alert, Button, Flex, Input, Popconfirm, Select, Table, type TableColumnsType } from 'antd'
+import { Alert, Button, Checkbox, Flex, Input, Popconfirm, Select } from 'antd'
 import { useState } from 'react'
 import { activationStates, issueActivationCodes, listActivationPeople, listActivationPlaces } from '#contract/activation'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
@@ -7,9 +7,11 @@ import { roleNames } from '#contract/roles'
 import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation, usePages } from '../../shared/query.ts'
+import { Empty } from '../../shared/states.tsx'
 import { Answer } from '../frame/Answer.tsx'
 import { Mark, type Tone } from '../list/Mark.tsx'
-import { ResetDialog } from './ResetDialog.tsx'
+import { type Column, Rows } from '../list/Rows.tsx'
+import { ResetForm } from './ResetForm.tsx'
 import { type Issued, Slips } from './Slips.tsx'
 import './words.ts'
 
@@ -72,14 +74,27 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
     </Button>
   )
 
-  const columns: TableColumnsType<Person> = [
-    { title: t('activation.name'), dataIndex: 'name' },
-    { title: t('activation.phone'), dataIndex: 'phoneMasked' },
-    { title: t('activation.unit'), dataIndex: 'placeName' },
-    { title: t('activation.posts'), render: (_, { roles }) => roles.map((role) => t(roleNames.words[role])).join(' / ') },
+  const columns: Column<Person>[] = [
     {
+      key: 'name',
+      title: t('activation.name'),
+      cell: (person) => (
+        <Checkbox
+          disabled={!canGetCode(person)}
+          checked={chosen.includes(person.id)}
+          onChange={({ target }) => setChosen(target.checked ? [...chosen, person.id] : chosen.filter((id) => id !== person.id))}
+        >
+          {person.name}
+        </Checkbox>
+      ),
+    },
+    { key: 'phone', title: t('activation.phone'), cell: (row) => row.phoneMasked },
+    { key: 'unit', title: t('activation.unit'), cell: (row) => row.placeName },
+    { key: 'posts', title: t('activation.posts'), cell: ({ roles }) => roles.map((role) => t(roleNames.words[role])).join(' / ') },
+    {
+      key: 'state',
       title: t('activation.state'),
-      render: (_, person) => (
+      cell: (person) => (
         <>
           <Mark tone={tones[person.state]}>{t(activationStates.words[person.state])}</Mark>
           {person.needsApproval && canGetCode(person) && <span className="tag">{t('activation.needsApproval')}</span>}
@@ -92,8 +107,9 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
       ),
     },
     {
+      key: 'actions',
       title: t('activation.actions'),
-      render: (_, person) =>
+      cell: (person) =>
         canGetCode(person)
           ? action(person.state === 'NOT_ISSUED' ? 'activation.issue' : 'activation.reissue', () => issue({ personIds: [person.id] }))
           : person.state === 'IN_USE' && person.inReach && action('activation.reset', () => setResetting(person)),
@@ -152,32 +168,22 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
           action={action('activation.issue', () => issue(body))}
         />
       ))}
+      {resetting && <ResetForm key={resetting.id} person={resetting} onClose={() => setResetting(undefined)} />}
       <Answer asked={asked}>
-        {({ items }) => (
-          <Table
-            size="small"
-            rowKey="id"
-            columns={columns}
-            dataSource={items}
-            pagination={false}
-            locale={{ emptyText: t('activation.empty') }}
-            rowSelection={{
-              selectedRowKeys: chosen,
-              onChange: (keys) => setChosen(keys.map(String)),
-              getCheckboxProps: (person) => ({
-                disabled: !canGetCode(person),
-                'aria-label': t('activation.choose', { name: person.name }),
-              }),
-            }}
-          />
-        )}
+        {({ items }) =>
+          items.length === 0 ? (
+            <Empty text={t('activation.empty')} />
+          ) : (
+            <Rows
+              label={t('console.page.activation')}
+              columns={columns}
+              rows={items}
+              idOf={({ id }) => id}
+              more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: asked.fetchNextPage } : undefined}
+            />
+          )
+        }
       </Answer>
-      {asked.hasNextPage && (
-        <Button loading={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
-          {t('activation.more')}
-        </Button>
-      )}
-      {resetting && <ResetDialog person={resetting} onClose={() => setResetting(undefined)} />}
     </Flex>
   )
 }

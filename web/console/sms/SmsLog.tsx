@@ -1,5 +1,5 @@
 /** The delivery log: search by number, filters, and the provider's delivery report on request. */
-import { Alert, Button, Flex, Input, Select, Table, type TableColumnsType } from 'antd'
+import { Alert, Button, Flex, Input, Select } from 'antd'
 import { useState } from 'react'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { checkSmsDelivery, searchSmsLog, smsDeliveries, smsOutcomes } from '#contract/sms'
@@ -9,8 +9,10 @@ import { phoneIn } from '../../shared/digits.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, usePages } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
+import { Empty } from '../../shared/states.tsx'
 import { Answer } from '../frame/Answer.tsx'
 import { Mark, type Tone } from '../list/Mark.tsx'
+import { type Column, Rows } from '../list/Rows.tsx'
 
 type Entry = ReturnsOf<typeof checkSmsDelivery>
 type Filter = BodyIn<typeof searchSmsLog>
@@ -23,26 +25,31 @@ export function SmsLog() {
   const [filter, setFilter] = useState<Filter>({})
   const asked = usePages(searchSmsLog, { params, query: { limit: 50 }, body: filter })
   const checking = useAction(checkSmsDelivery)
-  const columns: TableColumnsType<Entry> = [
-    { title: t('sms.log.at'), render: (_, { at }) => showExactly(at) },
-    { title: t('sms.log.phone'), render: (_, { phoneMasked }) => phoneMasked || <span className="quiet">{t('sms.log.hidden')}</span> },
-    { title: t('sms.log.template'), render: (_, { template }) => t(smsTemplates.words[template]) },
+  const columns: Column<Entry>[] = [
+    { key: 'at', title: t('sms.log.at'), cell: ({ at }) => showExactly(at) },
     {
+      key: 'phone',
+      title: t('sms.log.phone'),
+      cell: ({ phoneMasked }) => phoneMasked || <span className="quiet">{t('sms.log.hidden')}</span>,
+    },
+    { key: 'template', title: t('sms.log.template'), cell: ({ template }) => t(smsTemplates.words[template]) },
+    {
+      key: 'outcome',
       title: t('sms.log.outcome'),
-      width: 260,
-      render: (_, { outcome, explanation }) => (
+      cell: ({ outcome, explanation }) => (
         <>
           <Mark tone={tones[outcome]}>{t(smsOutcomes.words[outcome])}</Mark>
-          {outcome !== 'ACCEPTED' && <div className="quiet">{t(explanation)}</div>}
+          {outcome !== 'ACCEPTED' && <div className="quiet sms-explanation">{t(explanation)}</div>}
         </>
       ),
     },
-    { title: t('sms.log.code'), dataIndex: 'providerCode' },
-    { title: t('sms.log.id'), dataIndex: 'providerId' },
-    { title: t('sms.log.tries'), dataIndex: 'tries' },
+    { key: 'code', title: t('sms.log.code'), cell: (row) => row.providerCode },
+    { key: 'id', title: t('sms.log.id'), cell: (row) => row.providerId },
+    { key: 'tries', title: t('sms.log.tries'), cell: (row) => row.tries },
     {
+      key: 'delivery',
       title: t('sms.log.delivery'),
-      render: (_, { id, delivery }) => (
+      cell: ({ id, delivery }) => (
         <>
           {delivery !== null && t(smsDeliveries.words[delivery])}
           {delivery === 'PENDING' && (
@@ -88,22 +95,20 @@ export function SmsLog() {
       </Flex>
       {checking.problem && <Alert type="warning" showIcon title={checking.problem.message} />}
       <Answer asked={asked}>
-        {({ items }) => (
-          <Table
-            size="small"
-            rowKey="id"
-            columns={columns}
-            dataSource={items}
-            pagination={false}
-            locale={{ emptyText: t('sms.log.empty') }}
-          />
-        )}
+        {({ items }) =>
+          items.length === 0 ? (
+            <Empty text={t('sms.log.empty')} />
+          ) : (
+            <Rows
+              label={t('sms.tabs.log')}
+              columns={columns}
+              rows={items}
+              idOf={({ id }) => id}
+              more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: asked.fetchNextPage } : undefined}
+            />
+          )
+        }
       </Answer>
-      {asked.hasNextPage && (
-        <Button loading={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
-          {t('sms.log.more')}
-        </Button>
-      )}
     </Flex>
   )
 }
