@@ -185,7 +185,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
   const jobs = [...ownJobs(options, services), outgoing.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
   health(app, pool, metrics, projections, options.metricsToken)
   const ours = new Origin(app, options.publicUrl)
-  app.addHook('onListen', async () => video.serve(app.server, (origin, host) => ours.includes(origin, host)))
+  app.addHook('onListen', async () => video.serve(app.server, (from, host) => ours.includes(from, host)))
   const running: { stop(): Promise<void> }[] = []
   const beside = await Promise.all(modules.flatMap((m) => m.whileOpen?.(services) ?? []))
   app.addHook('onListen', async () => void beside.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))

@@ -89,6 +89,6 @@ test('the fixed address of a text message says when a code is wrong', async () =
   await page.getByLabel('收到短信的手机号').fill('19800000079')
   await page.getByLabel('查询码').fill('ABC234')
   await page.getByRole('button', { name: '查询', exact: true }).click()
-  await page.getByText('手机号或查询码不正确').waitFor()
+  expect(await page.getByRole('alert').innerText()).toContain('手机号或查询码不正确')
   await inBothThemes(page, 'sms-short-link')
 })

@@ -100,9 +100,10 @@ export async function issueCodes(ctx: Context, services: Services, body: Request
  */
 export async function reset(ctx: Context, services: Services, personId: string, body: BodyOf<typeof resetAccount>): Promise<void> {
   const people = await getPeople(ctx, [personId])
-  const [{ accountId = null, state, county = '' } = {}] = people
-  if (accountId === null || state !== 'IN_USE')
+  const [person] = people
+  if (person?.state !== 'IN_USE' || person.accountId === null)
     throw cannot('WRONG_STATE', '该账号尚未开通，可直接发放激活码。', 'This account is not in use; issue a code for it.')
+  const { accountId, county } = person
   const { zh, en } = describe(services, people)
   await mustAgree(ctx, services, {
     operation: resetAccount,

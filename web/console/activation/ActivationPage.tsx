@@ -1,11 +1,11 @@
 /** 激活码: who has an account, and printed codes for those who have never signed in. */
 import { Alert, Button, Checkbox, Flex, Input, Popconfirm, Select } from 'antd'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { activationStates, issueActivationCodes, listActivationPeople, listActivationPlaces } from '#contract/activation'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { roleNames } from '#contract/roles'
 import { showMoment } from '../../shared/dates.ts'
-import { useLanguage, useT } from '../../shared/i18n.ts'
+import { type Language, useLanguage, useT, type word } from '../../shared/i18n.ts'
 import { useAction, useOperation, usePages } from '../../shared/query.ts'
 import { Empty } from '../../shared/states.tsx'
 import { Answer } from '../frame/Answer.tsx'
@@ -26,6 +26,55 @@ interface Filter {
 const tones: Record<State, Tone> = { NOT_ISSUED: 'calm', ISSUED: 'wait', LAPSED: 'late', IN_USE: 'ok', NO_PHONE: 'bad', PHONE_TAKEN: 'bad' }
 
 const canGetCode = ({ state, inReach }: Person) => inReach && ['NOT_ISSUED', 'ISSUED', 'LAPSED'].includes(state)
+
+interface RowTools {
+  language: Language
+  chosen: string[]
+  setChosen: (ids: string[]) => void
+  action: (words: string, onClick: () => void) => ReactNode
+  issue: (body: BodyIn<typeof issueActivationCodes>) => void
+  setResetting: (person: Person) => void
+}
+
+const columnsOf = (t: typeof word, { language, chosen, setChosen, action, issue, setResetting }: RowTools): Column<Person>[] => [
+  {
+    key: 'name',
+    title: t('activation.name'),
+    cell: (person) => (
+      <Checkbox
+        disabled={!canGetCode(person)}
+        checked={chosen.includes(person.id)}
+        onChange={({ target }) => setChosen(target.checked ? [...chosen, person.id] : chosen.filter((id) => id !== person.id))}
+      >
+        {person.name}
+      </Checkbox>
+    ),
+  },
+  { key: 'phone', title: t('activation.phone'), cell: (row) => row.phoneMasked },
+  { key: 'unit', title: t('activation.unit'), cell: (row) => row.placeName },
+  { key: 'posts', title: t('activation.posts'), cell: ({ roles }) => roles.map((role) => t(roleNames.words[role])).join(' / ') },
+  {
+    key: 'state',
+    title: t('activation.state'),
+    cell: (person) => (
+      <>
+        <Mark tone={tones[person.state]}>{t(activationStates.words[person.state])}</Mark>
+        {person.needsApproval && canGetCode(person) && <span className="tag">{t('activation.needsApproval')}</span>}
+        {person.state === 'ISSUED' && person.expiresAt !== null && (
+          <div className="quiet">{t('activation.issuedBy', { name: person.issuedByName, at: showMoment(person.expiresAt, language) })}</div>
+        )}
+      </>
+    ),
+  },
+  {
+    key: 'actions',
+    title: t('activation.actions'),
+    cell: (person) =>
+      canGetCode(person)
+        ? action(person.state === 'NOT_ISSUED' ? 'activation.issue' : 'activation.reissue', () => issue({ personIds: [person.id] }))
+        : person.state === 'IN_USE' && person.inReach && action('activation.reset', () => setResetting(person)),
+  },
+]
 
 export function ActivationPage() {
   const [issued, setIssued] = useState<Issued>()
@@ -51,16 +100,13 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
   const asked = usePages(listActivationPeople, { query: { ...filter, limit: 50 } })
   const { run, busy, problem } = useAction(issueActivationCodes)
 
-  function issue(body: BodyIn<typeof issueActivationCodes>) {
-    void run({ body: { validDays, ...body } }).then(
-      (result) => {
-        setChosen([])
-        setFoundNobody(result.slips.length === 0)
-        if (result.slips.length > 0) onIssued(result)
-      },
-      () => {},
-    )
+  async function issueAndShow(body: BodyIn<typeof issueActivationCodes>) {
+    const result = await run({ body: { validDays, ...body } })
+    setChosen([])
+    setFoundNobody(result.slips.length === 0)
+    if (result.slips.length > 0) onIssued(result)
   }
+  const issue: RowTools['issue'] = (body) => void issueAndShow(body).catch(() => {})
 
   function narrow(part: Filter) {
     setFilter({ ...filter, ...part })
@@ -74,48 +120,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
     </Button>
   )
 
-  const columns: Column<Person>[] = [
-    {
-      key: 'name',
-      title: t('activation.name'),
-      cell: (person) => (
-        <Checkbox
-          disabled={!canGetCode(person)}
-          checked={chosen.includes(person.id)}
-          onChange={({ target }) => setChosen(target.checked ? [...chosen, person.id] : chosen.filter((id) => id !== person.id))}
-        >
-          {person.name}
-        </Checkbox>
-      ),
-    },
-    { key: 'phone', title: t('activation.phone'), cell: (row) => row.phoneMasked },
-    { key: 'unit', title: t('activation.unit'), cell: (row) => row.placeName },
-    { key: 'posts', title: t('activation.posts'), cell: ({ roles }) => roles.map((role) => t(roleNames.words[role])).join(' / ') },
-    {
-      key: 'state',
-      title: t('activation.state'),
-      cell: (person) => (
-        <>
-          <Mark tone={tones[person.state]}>{t(activationStates.words[person.state])}</Mark>
-          {person.needsApproval && canGetCode(person) && <span className="tag">{t('activation.needsApproval')}</span>}
-          {person.state === 'ISSUED' && person.expiresAt !== null && (
-            <div className="quiet">
-              {t('activation.issuedBy', { name: person.issuedByName, at: showMoment(person.expiresAt, language) })}
-            </div>
-          )}
-        </>
-      ),
-    },
-    {
-      key: 'actions',
-      title: t('activation.actions'),
-      cell: (person) =>
-        canGetCode(person)
-          ? action(person.state === 'NOT_ISSUED' ? 'activation.issue' : 'activation.reissue', () => issue({ personIds: [person.id] }))
-          : person.state === 'IN_USE' && person.inReach && action('activation.reset', () => setResetting(person)),
-    },
-  ]
-
+  const columns = columnsOf(t, { language, chosen, setChosen, action, issue, setResetting })
   return (
     <Flex vertical gap={12} style={{ paddingTop: 12 }}>
       <p className="quiet">{t('activation.intro')}</p>

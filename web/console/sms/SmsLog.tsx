@@ -6,7 +6,7 @@ import { checkSmsDelivery, searchSmsLog, smsDeliveries, smsOutcomes } from '#con
 import { smsTemplates } from '#contract/smstemplates'
 import { showExactly } from '../../shared/dates.ts'
 import { phoneIn } from '../../shared/digits.ts'
-import { useT } from '../../shared/i18n.ts'
+import { useT, type word } from '../../shared/i18n.ts'
 import { useAction, usePages } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Empty } from '../../shared/states.tsx'
@@ -19,53 +19,50 @@ type Filter = BodyIn<typeof searchSmsLog>
 
 const tones: Record<Entry['outcome'], Tone> = { ACCEPTED: 'ok', RETRY: 'wait', UNKNOWN: 'wait', REFUSED: 'late', BROKEN: 'bad' }
 
+const columnsOf = (t: typeof word, check: (messageId: string) => void, isChecking: boolean): Column<Entry>[] => [
+  { key: 'at', title: t('sms.log.at'), cell: ({ at }) => showExactly(at) },
+  {
+    key: 'phone',
+    title: t('sms.log.phone'),
+    cell: ({ phoneMasked }) => phoneMasked || <span className="quiet">{t('sms.log.hidden')}</span>,
+  },
+  { key: 'template', title: t('sms.log.template'), cell: ({ template }) => t(smsTemplates.words[template]) },
+  {
+    key: 'outcome',
+    title: t('sms.log.outcome'),
+    cell: ({ outcome, explanation }) => (
+      <>
+        <Mark tone={tones[outcome]}>{t(smsOutcomes.words[outcome])}</Mark>
+        {outcome !== 'ACCEPTED' && <div className="quiet sms-explanation">{t(explanation)}</div>}
+      </>
+    ),
+  },
+  { key: 'code', title: t('sms.log.code'), cell: (row) => row.providerCode },
+  { key: 'id', title: t('sms.log.id'), cell: (row) => row.providerId },
+  { key: 'tries', title: t('sms.log.tries'), cell: (row) => row.tries },
+  {
+    key: 'delivery',
+    title: t('sms.log.delivery'),
+    cell: ({ id, delivery }) => (
+      <>
+        {delivery !== null && t(smsDeliveries.words[delivery])}
+        {delivery === 'PENDING' && (
+          <Button type="link" size="small" disabled={isChecking} onClick={() => check(id)}>
+            {t('sms.log.check')}
+          </Button>
+        )}
+      </>
+    ),
+  },
+]
+
 export function SmsLog() {
   const t = useT()
   const params = { organisationId: useSession().post?.organisationId ?? '' }
   const [filter, setFilter] = useState<Filter>({})
   const asked = usePages(searchSmsLog, { params, query: { limit: 50 }, body: filter })
   const checking = useAction(checkSmsDelivery)
-  const columns: Column<Entry>[] = [
-    { key: 'at', title: t('sms.log.at'), cell: ({ at }) => showExactly(at) },
-    {
-      key: 'phone',
-      title: t('sms.log.phone'),
-      cell: ({ phoneMasked }) => phoneMasked || <span className="quiet">{t('sms.log.hidden')}</span>,
-    },
-    { key: 'template', title: t('sms.log.template'), cell: ({ template }) => t(smsTemplates.words[template]) },
-    {
-      key: 'outcome',
-      title: t('sms.log.outcome'),
-      cell: ({ outcome, explanation }) => (
-        <>
-          <Mark tone={tones[outcome]}>{t(smsOutcomes.words[outcome])}</Mark>
-          {outcome !== 'ACCEPTED' && <div className="quiet sms-explanation">{t(explanation)}</div>}
-        </>
-      ),
-    },
-    { key: 'code', title: t('sms.log.code'), cell: (row) => row.providerCode },
-    { key: 'id', title: t('sms.log.id'), cell: (row) => row.providerId },
-    { key: 'tries', title: t('sms.log.tries'), cell: (row) => row.tries },
-    {
-      key: 'delivery',
-      title: t('sms.log.delivery'),
-      cell: ({ id, delivery }) => (
-        <>
-          {delivery !== null && t(smsDeliveries.words[delivery])}
-          {delivery === 'PENDING' && (
-            <Button
-              type="link"
-              size="small"
-              disabled={checking.busy}
-              onClick={() => void checking.run({ params: { ...params, messageId: id } }).catch(() => {})}
-            >
-              {t('sms.log.check')}
-            </Button>
-          )}
-        </>
-      ),
-    },
-  ]
+  const columns = columnsOf(t, (messageId) => void checking.run({ params: { ...params, messageId } }).catch(() => {}), checking.busy)
   const choice = <Value extends string>(
     name: 'outcome' | 'template',
     values: readonly Value[] & { words: Record<Value, { zh: string; en: string }> },
