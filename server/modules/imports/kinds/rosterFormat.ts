@@ -119,12 +119,12 @@ function readTexts({ cells }: SourceRow, draft: Draft, problems: RowProblem[]): 
 }
 
 function readCodes({ cells }: SourceRow, draft: Record<string, string | undefined>, problems: RowProblem[]): void {
-  for (const [key, { parse }] of Object.entries(coded)) {
+  for (const [key, field] of Object.entries(coded)) {
     const text = cells[key] ?? ''
-    const code = text === '' ? undefined : parse(text)
+    const code = text === '' ? undefined : field.parse(text)
     if (code !== undefined) draft[key] = code
     else if (!isBlank(text)) {
-      const examples = rosterFields.find((field) => field.key === key)?.options?.slice(0, 11) ?? []
+      const examples = rosterFields.find((each) => each.key === key)?.options?.slice(0, 11) ?? []
       const { zh, en } = headingOf(key)
       problems.push(
         rowError(

@@ -64,7 +64,7 @@ export function dateError(field: string, text: string): RowProblem {
   )
 }
 
-/** Removes the spaces that align two-character names (张　三), and writes the dot of minority names as U+00B7. */
+/** Removes the spaces that align two-character names, and writes the dot of minority names as U+00B7. */
 export const normalizeName = (text: string): string =>
   text
     .normalize('NFC')
