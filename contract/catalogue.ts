@@ -91,6 +91,23 @@ export const getCatalogueBook = operation({
 
 const heads = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
 
+export const readAmendmentFile = operation({
+  id: 'imports.readAmendmentFile',
+  method: 'POST',
+  path: '/agencies/:agencyId/amendment-files',
+  summary: { zh: '读取事项目录工作簿（不保存）', en: 'Read the rows of a catalogue workbook; nothing is stored' },
+  access: heads,
+  params: idParams('agencyId'),
+  bodyType: 'bytes',
+  bodyLimit: 10_000_000,
+  /** `lacks`: sheets and columns that are missing. */
+  returns: z.object({
+    rows: z.array(z.object({ part: Part, line: z.int(), cells: z.record(z.string(), z.string()) })),
+    lacks: z.array(z.string()),
+  }),
+  fails: ['TOO_LARGE'],
+})
+
 export const tryAmendment = operation({
   id: 'services.tryAmendment',
   method: 'POST',

@@ -1,6 +1,8 @@
+import { readAmendmentFile } from '#contract/catalogue'
 import * as contract from '#contract/imports'
 import { type Call, type Context, handle, type Handled, handleInSteps, type Services } from '#platform'
 import { cancel, commit, dismiss, putRow, undo } from './actions.ts'
+import { readItemWorkbook } from './kinds/itemsWorkbook.ts'
 import { listRows } from './listRows.ts'
 import { putMapping } from './mapping.ts'
 import { getOwnImport, type ImportRecord, listOwnImports, openOwnImport, toDetail } from './records.ts'
@@ -29,6 +31,7 @@ export function routes(services: Services): Handled[] {
         ),
       workerLimit,
     ),
+    handleInSteps(readAmendmentFile, ({ body }) => readItemWorkbook(body), workerLimit),
     handle(contract.listImports, (ctx, { query }) => listOwnImports(ctx, services, query)),
     handle(contract.getImport, (ctx, { params }) => detail(ctx, getOwnImport(ctx, params.importId))),
     handle(contract.getImportMapping, async (ctx, { params }) => {

@@ -1,9 +1,10 @@
 /** Registers 名册: what exists rather than happens, by the definitions in procedures/registers. */
+import { provideRegisterSync } from '#agencies'
 import { type Module, transact } from '#platform'
 import { followOrganisations } from './follow.ts'
 import { routes } from './routes.ts'
 import { seed } from './seed.ts'
-import { fillOnce } from './stations.ts'
+import { fillOnce, syncStations } from './stations.ts'
 import { tables } from './tables.ts'
 
 export { findGrid, listDrawn } from './ground.ts'
@@ -16,6 +17,7 @@ export const registers: Module = {
   tables,
   handlers: routes,
   projections: [followOrganisations],
+  provides: () => provideRegisterSync(syncStations),
   // An installation that is older than the register of stations gets it at its next start.
   async whileOpen({ pool }) {
     await transact(pool, fillOnce)

@@ -1,5 +1,7 @@
 /** The register of stations holds each agency of the tree, so that their telephones and hours are kept like everything else that exists. */
-import { type Context, sql } from '#platform'
+import { type Context, inTurn, sql } from '#platform'
+import { findRegister } from '#procedures/definitions'
+import { write } from './write.ts'
 
 const code = 'stations'
 
@@ -12,4 +14,23 @@ export async function fillOnce(ctx: Context): Promise<void> {
       g.closed_on - 1, '行政区划'
     from agencies.agency g join areas.area a on a.code = g.area_code
     where not exists (select from registers.entry e where e.county = g.county and e.id = g.id)`)
+}
+
+type Before = NonNullable<Parameters<typeof write>[3][number]['before']>
+
+/** Adds missing entries, and writes a new version of those whose agency has been given another name or other contact data. */
+export async function syncStations(ctx: Context, agencyIds: readonly string[]): Promise<void> {
+  await fillOnce(ctx)
+  await inTurn(ctx, `register ${code}`)
+  const stale = await ctx.query(sql<Before & { path: string; current: Before['answers'] }>`
+    select e.county, e.id, e.version, e.organisation_id, e.name, e.answers, e.until_on as until, e.gone, e.batch_id, e.path, n.current
+    from registers.entry e join agencies.agency g on g.id = e.id
+    cross join lateral (select (e.answers - 'address' - 'phone' - 'hours') || jsonb_strip_nulls(jsonb_build_object(
+      'name', g.name, 'address', nullif(g.address, ''), 'phone', nullif(g.phone, ''), 'hours', nullif(g.hours, ''))) as current) n
+    where e.latest and e.id = any(${agencyIds}::uuid[]) and n.current <> e.answers`)
+  const register = findRegister(code)
+  if (register === undefined || stale.length === 0) return
+  const entries = stale.map((before) => ({ id: before.id, place: before, answers: before.current, until: before.until, before }))
+  // The caller makes the process forget the old names.
+  await write(ctx, { forget() {} }, register, entries)
 }

@@ -1,17 +1,15 @@
 /** Given the province's bureau and a workbook that it has exported: who may amend the catalogue, what is refused, and what becomes of a case that runs. */
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
-import readBook from 'read-excel-file/universal'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listAgreements } from '#contract/agreements'
 import { getCase, openCase } from '#contract/cases'
-import { getCatalogueBook, getItemRecord, putAmendment, tryAmendment } from '#contract/catalogue'
+import { getCatalogueBook, getItemRecord, putAmendment, readAmendmentFile, tryAmendment } from '#contract/catalogue'
 import { getItem, listItems } from '#contract/services'
 import { type OpenTestHouse, openTestHouse } from '#house'
 import { setClock } from '#platform'
-import type { Cell } from '#procedures'
 import { versionsOf } from '#procedures/definitions'
-import { faultInWords, type ItemRow, rowsIn } from '#procedures/services'
+import { faultInWords, type ItemRow } from '#procedures/services'
 import { agreed } from '../../test/agreed.ts'
 import { type Desk, deskAt, fillOffices } from '../../test/offices.ts'
 
@@ -44,7 +42,10 @@ async function exported(q: string, ...typed: [string, number, string, string | n
     const heads = sheet?.getRow(1).values as string[]
     if (sheet !== undefined) sheet.getCell(line, heads.indexOf(column)).value = text
   }
-  const { rows, lacks } = rowsIn((await readBook(new Blob([await book.xlsx.writeBuffer()]))) as { sheet: string; data: Cell[][] }[])
+  const { rows, lacks } = await head.person.call(readAmendmentFile, {
+    params: { agencyId: head.organisationId },
+    body: Buffer.from(await book.xlsx.writeBuffer()),
+  })
   expect(lacks).toEqual([])
   return rows
 }

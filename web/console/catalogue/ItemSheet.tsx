@@ -1,14 +1,13 @@
-/** Items from a workbook: read here, tried on the platform, and handed in only once somebody has seen what each row does. */
+/** Items from a workbook: read and tried on the server, and handed in only once somebody has seen what each row does. */
 import { useState } from 'react'
-import { mostItemRows, mostItems, tryAmendment } from '#contract/catalogue'
+import { mostItemRows, mostItems, readAmendmentFile, tryAmendment } from '#contract/catalogue'
 import type { ReturnsOf } from '#contract/operation'
-import { byItem, faultInWords, type ItemRow, itemsInParts, rowsIn } from '#procedures/services'
+import { byItem, faultInWords, type ItemRow, itemsInParts } from '#procedures/services'
 import { call, Problem } from '../../shared/client.ts'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useWork } from '../../shared/query.ts'
 import { Refusal } from '../field/Field.tsx'
 import { SheetChoice } from '../field/SheetChoice.tsx'
-import { readWorkbook } from '../field/workbook.ts'
 import { Mark } from '../list/Mark.tsx'
 import { Amending } from './Amending.tsx'
 
@@ -24,9 +23,7 @@ export function ItemSheet({ agencyId }: { agencyId: string }) {
 
   const trying = useWork(async (file: File) => {
     const unread = (words: string) => new Problem('INVALID', 400, words)
-    const book = await readWorkbook(file)
-    if (book === undefined) throw unread(t('console.registers.notExcel'))
-    const { rows, lacks } = rowsIn(book)
+    const { rows, lacks } = await call(readAmendmentFile, { params: { agencyId }, body: file })
     if (lacks.length > 0) throw unread(t('catalogue.lacks', { lacks: lacks.join('、') }))
     const all = byItem(rows)
     if (all.length === 0) throw unread(t('catalogue.noRows'))

@@ -9,6 +9,7 @@ import { confirmCatalogue, getServedArea, getServiceReadiness, listDirectory, pu
 import { decidePostBatch } from '#contract/postbatches'
 import { listItems } from '#contract/services'
 import type { OpenTestHouse, Person } from '#house'
+import { sql } from '#platform'
 import { itemsOn } from '#procedures/definitions'
 import { summaryOf } from '#procedures/services'
 import { county, type CountyApp, openCountyApp } from '../../../test/county.ts'
@@ -69,6 +70,8 @@ describe('agencies', () => {
     expect(await search('行政审批')).toMatchObject([{ id: agencyId(county, 'ANY'), phone: '0731-84012345' }])
     expect(await search('党群服务中心')).toMatchObject([{ id: agencyId(village.code) }])
     expect(await answering('TRANSPORT')).toEqual(['长沙县公安局交警大队'])
+    const registered = sql`select name from registers.entry where latest and name ~ '行政审批|交警大队' order by path`
+    expect(await app.inside((ctx) => ctx.query(registered))).toEqual([{ name: '长沙县行政审批服务局' }, { name: '长沙县公安局交警大队' }])
     expect((await importFile(app, admin, input('agencies', rows.slice(0, -1)))).outcomes).toEqual(Array(5).fill('unchanged'))
 
     await undoFile(app, admin, done.id)
