@@ -28,6 +28,7 @@ import { plantAdmission } from './admission.ts'
 import { plantAssessment } from './assessment.ts'
 import { plantCase, plantReport } from './case.ts'
 import { earlierToday } from './gathering.ts'
+import { plantImport } from './importFile.ts'
 
 /** Kinds do not matter here; this one may stand below itself and has members and gatherings at every level. */
 const at = (name: string, above: string | null, county: string): Planted => ({ name, kind: 'FLOATING_ORG', above, county })
@@ -75,6 +76,7 @@ beforeAll(async () => {
   for (const role of roleNames) people.set(role, await home.signIn(role, 'own', role in sits ? { memberId: sits[role as 'MEMBER'] } : {}))
   const seat = { role: '组织委员' as const, name: '-', from: '2024-01-01', until: null, source: 'ELECTED' as const }
   await home.inside(async (ctx) => {
+    for (const person of people.values()) await plantImport(ctx, person, home.node('own'))
     for (const name of ['own', 'child']) {
       const organisationId = home.node(name).id
       await ctx.query(
@@ -178,6 +180,7 @@ function addressed(operation: Operation, organisationId: string, of: Records | u
     matter: 'ANY',
     number: '53253026030000001',
     register: 'rooms',
+    rowId: '0',
     ...of,
     ...(operation.id.startsWith('registers.') && of !== undefined ? { entryId: of.itemId } : {}),
   }
@@ -191,6 +194,9 @@ const queries: Record<string, Record<string, string>> = {
   'identity.findPlaces': { q: '云南' },
   'maps.removeBase': { kind: 'TILES' },
   'files.putFile': { name: 'a.png' },
+  'imports.upload': { kind: 'roster', name: 'a.xlsx' },
+  // An unknown register is refused at once, so no workbook is written.
+  'imports.getTemplate': { kind: 'registers', variant: 'none' },
   'assessments.getSchemeEdition': { number: '1' },
   'assessments.listSimulatedRows': { fact: 'gatherings' },
   'assessments.listUnitRows': { fact: 'gatherings' },
@@ -208,8 +214,10 @@ const queries: Record<string, Record<string, string>> = {
  */
 async function knock(person: Person, operation: Operation, params: Record<string, string>): Promise<{ status: number; body: unknown }> {
   if (operation.stream === true) return knockAtStream(person, operation, params)
+  // Only its uploader finds an import, so each person has their own (`plantImport`).
+  const ownImport = 'importId' in params && person !== home.stranger ? { importId: person.accountId } : {}
   return person.ask(operation, {
-    params: params,
+    params: { ...params, ...ownImport },
     query: (queries[operation.id] ?? {}) as never,
     ...(operation.method === 'GET' || operation.bodyType === 'bytes' ? {} : { body: { nothingOfTheKind: true } as never }),
     purpose: '核对',
