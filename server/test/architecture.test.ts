@@ -44,7 +44,8 @@ function isDoor(path: string, part: string): boolean {
   if (part === 'witness') return path === 'witness/index.ts'
   if (part === 'video') return path === 'server/video/index.ts'
   if (part === 'contract') return /^contract\/[a-z]+\.ts$/.test(path)
-  if (part === 'platform') return path === 'server/platform/index.ts'
+  // Worker threads import only the errors: the whole platform takes them over a second and 100 MB to load.
+  if (part === 'platform') return path === 'server/platform/index.ts' || path === 'server/platform/errors.ts'
   if (part.startsWith('#')) return path === `server/modules/${part.slice(1)}/index.ts`
   return true
 }

@@ -1,5 +1,5 @@
 /** Reads a spreadsheet file by its content, whatever its extension says. */
-import { DomainError } from '#platform'
+import { DomainError } from '#platform/errors'
 import { readCsv } from './csv.ts'
 import { readHtml, readXmlSpreadsheet } from './markup.ts'
 import { damagedFile, fileError, limitExceeded, limits, type Workbook, WorkbookBuilder } from './workbook.ts'

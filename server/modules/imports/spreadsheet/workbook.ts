@@ -1,5 +1,5 @@
 /** A workbook as text, whatever format it came in, and the limits on its size. */
-import { type DomainError, wrong } from '#platform'
+import { type DomainError, wrong } from '#platform/errors'
 
 /** What one file may hold. Rows and cells count those with a value, in all sheets together. */
 export const limits = {
