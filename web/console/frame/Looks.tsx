@@ -29,6 +29,10 @@ function themeOf(name: Theme, elder: boolean): ThemeConfig {
       colorSuccess: colours.ok,
       colorWarning: colours.wait,
       colorError: colours.bad,
+      // antd derives grey backgrounds from colours as dark as ours, so alerts get a tint of 8 %.
+      colorSuccessBg: `${colours.ok}14`,
+      colorWarningBg: `${colours.wait}14`,
+      colorErrorBg: `${colours.bad}14`,
       colorErrorBorderHover: colours.bad,
       colorText: colours.ink,
       colorTextSecondary: colours.ink2,
