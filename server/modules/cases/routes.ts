@@ -27,6 +27,7 @@ import { findSelf } from '#members'
 import { ownPerson, personAtCounter, sayIdentity } from '#persons'
 import { type Answers, filesIn, given, isOffice, isOfOrganisation, list, peopleIn } from '#procedures'
 import { findItem, findProcedure, proceduresIn } from '#procedures/definitions'
+import { getProvince } from '#provisions'
 import { consequencesOf } from './consequences.ts'
 import { findBySlip, numberMeant, readMeant, receive, refuseSame, steppedAt } from './counter.ts'
 import { eraseCase } from './erase.ts'
@@ -105,7 +106,11 @@ export function routes(services: Services): Handled[] {
   }
 
   return [
-    handle(listProcedures, () => Promise.resolve({ items: (offered ??= offeredIn(services.zone)) })),
+    handle(listProcedures, async (ctx) => {
+      const province = (await getProvince(ctx)).code
+      offered ??= offeredIn(services.zone)
+      return { items: offered.filter(({ code }) => (findProcedure(code)?.province ?? province) === province) }
+    }),
     handle(contract.listOpenable, async (ctx, { node }) => ({ codes: await listOpenable(ctx, node) })),
     handle(getProcedure, (_ctx, { params, query }) => {
       // A case names its version, so a stored case of an example item still opens outside the demo.

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putAreas } from '#areas'
 import { getPassTrust } from '#contract/passes'
+import { listProcedures } from '#contract/procedures'
 import { confirmDefaults, getRegion, getRule, listRules, putProvision } from '#contract/provisions'
 import { openTestHouse, type OpenTestHouse, type Person } from '#house'
 import { openTrust } from '#pass'
@@ -61,6 +62,12 @@ test('confirming a default, or setting an own value, takes it off the count', as
   const params = { ...at(), provisionId: randomUUID() }
   await agreed(await app.signIn('ORG_DEPARTMENT', '教育工委'), () => top.call(putProvision, { params, body: provision }))
   await expect.poll(unconfirmed).toBe(before - 3)
+})
+
+test("Yunnan's talent programme is not offered", async () => {
+  const codes = (await top.call(listProcedures)).items.map(({ code }) => code)
+  expect(codes).toContain('film')
+  expect(codes.filter((code) => code.startsWith('talent'))).toEqual([])
 })
 
 test('passes are certified in the name of the own province', async () => {
