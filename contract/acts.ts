@@ -2,6 +2,7 @@ import * as activation from './activation.ts'
 import * as directory from './directory.ts'
 import * as holidays from './holidays.ts'
 import * as imports from './imports.ts'
+import * as organisations from './organisations.ts'
 import * as postbatches from './postbatches.ts'
 import * as setup from './setup.ts'
 import * as sms from './sms.ts'
@@ -11,6 +12,7 @@ import * as sms from './sms.ts'
  * operation that reads says what is read and not that somebody did. A test finds what has no words.
  */
 export const acts: Record<string, { zh: string; en: string }> = {
+  ...organisations.auditNames,
   ...holidays.auditNames,
   ...sms.auditNames,
   ...activation.auditNames,
