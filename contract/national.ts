@@ -29,18 +29,6 @@ export const nationalItems = vocabulary({
 })
 export type NationalItem = (typeof nationalItems)[number]
 
-/** Other heads under which an item is found. */
-export const otherHeads: Partial<Record<NationalItem, readonly string[]>> = {
-  identityNumber: ['身份证号', '身份证号码', '公民身份证号', '公民身份证号码'],
-  branch: ['所在支部', '所在党组织', '党支部'],
-  joinedOn: ['入党日期', '入党时间'],
-  fullMemberOn: ['转正日期', '转正时间'],
-  phone: ['手机号', '手机', '联系电话'],
-  address: ['现居住地'],
-  isLost: ['是否失联党员', '是否失联'],
-  isAway: ['是否流动党员', '是否流动'],
-}
-
 /** What a sheet may change in a record. Everything else changes by a paper: what somebody is, who they are and where they belong. */
 export const plainItems = ['name', 'gender', 'ethnicity', 'bornOn', 'education', 'work', 'phone', 'landline', 'address'] as const
 
@@ -109,6 +97,25 @@ export const putNationalRoster = operation({
   body: sheetOf(mostNationalRows.compared),
   returns: Done,
   fails: ['TOO_MANY_RECORDS'],
+})
+
+/** Stores nothing. Send its `items` and `rows` to `putNationalRoster`. */
+export const readNationalRoster = operation({
+  id: 'imports.readNationalRoster',
+  method: 'POST',
+  path: `${national}/file`,
+  summary: { zh: '读取全国系统名册文件（.xlsx、.xls 或 CSV）', en: 'Read a file of the national roster (.xlsx, .xls or CSV)' },
+  access: putMember.access,
+  bodyType: 'bytes',
+  bodyLimit: 4 * 1024 * 1024,
+  params,
+  /** `notices` name the sheets, columns and rows that were not read. */
+  returns: z.object({
+    items: z.array(z.enum(nationalItems)),
+    rows: z.array(z.object(Row.shape)),
+    notices: z.array(Sentence),
+  }),
+  fails: ['TOO_LARGE'],
 })
 
 export const dropNationalRoster = operation({

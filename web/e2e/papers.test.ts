@@ -100,23 +100,30 @@ test('the province amends an item in Excel: what is unlawful is refused, and a s
 
 test('a head fills the empty sheet with past cases, mends the row that comes back, finds the case and takes it back', async () => {
   const page = await faces.openAs('马国栋', '/console/past', { size: 'console' })
-  const book = await bookFrom(page, '下载空白表格')
-  book.worksheets[0]?.addRows([
+  const importFile = async (filled: exceljs.Workbook, name: string) => {
+    await handIn(page, filled, name)
+    await page.getByRole('button', { name: '开始校验' }).waitFor()
+    const acknowledgement = page.getByRole('checkbox', { name: '我已核对' })
+    if (await acknowledgement.isVisible()) await acknowledgement.check()
+    await page.getByRole('button', { name: '开始校验' }).click()
+    await page.getByRole('button', { name: '确认导入（1 行）' }).click()
+    await page.getByRole('status').getByText('已导入', { exact: true }).waitFor()
+  }
+  await page.getByRole('button', { name: '导入历史办件' }).click()
+  const book = await bookFrom(page, '下载模板')
+  book.worksheets[0]?.insertRows(2, [
     ['JP-1', '高龄津贴', '盘老大', '', new Date('2019-03-01'), '2019/3/8', '办结', '金水河镇金水河村'],
     ['JP-2', '高龄津贴', '盘<老二>', '', '2019-03-01', '2018-03-08', '不予批准', '金水河镇金水河村'],
   ])
-  await handIn(page, book, '历年办件.xlsx')
-  await page.getByRole('button', { name: '导入 1 件' }).click()
-  await page.getByText('已导入 1 件').waitFor()
+  await importFile(book, '历年办件.xlsx')
   await looked(page, 'past-cases')
-  const toMend = await bookFrom(page, '下载要改的 1 行')
+  const toMend = await bookFrom(page, '下载失败行')
   expect(toMend.worksheets[0]?.getRow(2).values).toEqual(
     expect.arrayContaining(['盘<老二>', '不予批准', expect.stringContaining('早于收件日期')]),
   )
-  setCell(toMend, 2, '办结日期', '2019-03-08')
-  await handIn(page, toMend, '改好的.xlsx')
-  await page.getByRole('button', { name: '导入 1 件' }).click()
-  await page.getByText('已导入 1 件').waitFor()
+  setCell(toMend, 2, '办结日期*', '2019-03-08')
+  await page.getByRole('button', { name: '上传新文件' }).click()
+  await importFile(toMend, '改好的.xlsx')
   await page.goto(`${faces.url}/console/cases?q=jp-2`)
   await page.getByRole('row', { name: /盘<老二>/ }).click()
   await page.getByText('从表格导入，不是在本平台办理的').first().waitFor()

@@ -8,6 +8,8 @@ import { putMapping } from './mapping.ts'
 import { getOwnImport, type ImportRecord, listOwnImports, openOwnImport, toDetail } from './records.ts'
 import { upload } from './upload.ts'
 import { type Download, planFailedRows, planTemplate, writeWorkbook, xlsxType } from './workbooks.ts'
+import { readNationalRoster } from '#contract/national'
+import { readNationalFile } from './kinds/rosterFormatNational.ts'
 
 /** Each of these calls starts a worker thread. */
 const workerLimit = { atOnce: 2, mostWaiting: 20 }
@@ -55,5 +57,6 @@ export function routes(services: Services): Handled[] {
       async (call, within) => send(call, await within((ctx) => planFailedRows(ctx, services, call.params.importId))),
       workerLimit,
     ),
+    handleInSteps(readNationalRoster, ({ body }) => readNationalFile(body), { atOnce: 1, mostWaiting: 20 }),
   ]
 }

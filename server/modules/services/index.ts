@@ -12,6 +12,7 @@ import { keepHeld } from './versions.ts'
 export { getServiceReadiness } from './directory.ts'
 export { findItemVersion, itemPlanner, listLatestItems, lockCatalogue, nextVersion, writeItems } from './editItems.ts'
 export { common as commonItems, latestOf } from './find.ts'
+export { putPastCases, undoPastSheet } from './pastCases.ts'
 
 export const services: Module = {
   name: 'services',

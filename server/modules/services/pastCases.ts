@@ -153,10 +153,10 @@ export const listPastSheets = (ctx: Context, office: Node) =>
 
 const undoneAtOnce = 2000
 
-/** Deletes a portion of its cases, and with the last the sheet. @returns how many are left */
-export async function undoPastSheet(ctx: Context, office: Node, sheetId: string): Promise<number> {
+/** Deletes up to `most` of its cases, and with the last the sheet. @returns how many are left */
+export async function undoPastSheet(ctx: Context, office: Node, sheetId: string, most = undoneAtOnce): Promise<number> {
   await inTurn(ctx, `past cases ${office.id}`)
-  const gone = await takeAway(ctx, office, sheetId, undoneAtOnce)
+  const gone = await takeAway(ctx, office, sheetId, most)
   if (gone > 0) ctx.audit({ operation: 'services.undoPastSheet', county: office.county, subjectId: sheetId, rows: gone })
   const isIt = sql`id = ${sheetId} and node_id = ${office.id}`
   const sheet = await ctx.find(sql<{ cases: number }>`update services.past_sheet set cases = cases - ${gone} where ${isIt} returning cases`)

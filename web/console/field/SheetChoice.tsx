@@ -25,7 +25,7 @@ export function SheetChoice({ isNext, disabled, onFile, children }: SheetChoiceP
     <div className="buttons">
       <label className="chip file-choice" data-on={isNext ? '' : undefined}>
         {t('console.registers.file')}
-        <input type="file" accept=".xlsx" disabled={disabled} onChange={({ target }) => choose(target)} />
+        <input type="file" accept=".xlsx,.xls,.csv" disabled={disabled} onChange={({ target }) => choose(target)} />
       </label>
       {children}
       <span className="quiet">{name}</span>

@@ -9,21 +9,14 @@ import { Ask } from '../field/Ask.tsx'
 import { Refusal } from '../field/Field.tsx'
 import { useUndo } from '../frame/undo.tsx'
 
-interface SheetsProps {
-  organisationId: string
-  disabled: boolean
-  onUndone: () => void
-}
-
 /** The sheets that were brought in, to be taken back. */
-export function Sheets({ organisationId, disabled, onUndone }: SheetsProps) {
+export function Sheets({ organisationId }: { organisationId: string }) {
   const t = useT()
   const language = useLanguage()
   const tell = useUndo()
   const sheets = useOperation(listPastSheets, { params: { organisationId } }).data?.items ?? []
   const [asked, ask] = useState<{ id: string; name: string; cases: number }>()
   const undoing = useWork(async (sheet: NonNullable<typeof asked>) => {
-    onUndone()
     for (let left = sheet.cases; left > 0;) {
       ask({ ...sheet, cases: left })
       left = (await call(undoPastSheet, { params: { organisationId, batchId: sheet.id } })).left
@@ -39,7 +32,7 @@ export function Sheets({ organisationId, disabled, onUndone }: SheetsProps) {
         {sheets.map(({ id, name, on, byName, cases }) => (
           <li key={id}>
             <b>{name}</b> <span className="quiet">{[t('past.cases', { n: cases }), showDay(on, language), byName].join(' · ')}</span>
-            <Button type="link" disabled={disabled || undoing.busy} onClick={() => ask({ id, name, cases })}>
+            <Button type="link" disabled={undoing.busy} onClick={() => ask({ id, name, cases })}>
               {t('past.undo')}
             </Button>
           </li>

@@ -8,12 +8,14 @@ import {
   nationalItems,
   type plainItems,
   putNationalRoster,
+  readNationalRoster,
   takeItem,
 } from '#contract/national'
 import type { ReturnsOf } from '#contract/operation'
+import { call } from '../../shared/client.ts'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import { useAction, usePages } from '../../shared/query.ts'
+import { useAction, usePages, useWork } from '../../shared/query.ts'
 import { Refusal } from '../field/Field.tsx'
 import { SheetChoice } from '../field/SheetChoice.tsx'
 import { useMay } from '../frame/may.ts'
@@ -25,7 +27,6 @@ import type { Column } from '../list/Rows.tsx'
 import { MemberPane } from '../members/MemberPane.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { RosterFiles } from './RosterFiles.tsx'
-import { readRoster } from './sheet.ts'
 import './words.ts'
 
 type Differences = ReturnsOf<typeof listDifferences>
@@ -86,15 +87,15 @@ function Upload({ organisationId, uploaded }: { organisationId: string; uploaded
   const t = useT()
   const language = useLanguage()
   const writes = useMay()('write:member')
-  const [putting, dropping] = [useAction(putNationalRoster), useAction(dropNationalRoster)]
-  const [amiss, setAmiss] = useState<string>()
+  const dropping = useAction(dropNationalRoster)
+  const [notices, setNotices] = useState<ReturnsOf<typeof readNationalRoster>['notices']>([])
   const params = { organisationId }
-
-  async function open(file: File) {
-    const body = await readRoster(file)
-    setAmiss(typeof body === 'string' ? body : undefined)
-    if (typeof body !== 'string') await putting.run({ params, body }).catch(() => {})
-  }
+  const putting = useWork(async (file: File) => {
+    setNotices([])
+    const { items, rows, notices: found } = await call(readNationalRoster, { params, body: file })
+    await call(putNationalRoster, { params, body: { items, rows } })
+    setNotices(found)
+  })
 
   return (
     <section className="stack">
@@ -104,7 +105,7 @@ function Upload({ organisationId, uploaded }: { organisationId: string; uploaded
           : t('statistics.national.how')}
       </p>
       {writes && (
-        <SheetChoice isNext={!uploaded} disabled={putting.busy} onFile={(file) => void open(file)}>
+        <SheetChoice isNext={!uploaded} disabled={putting.busy} onFile={(file) => void putting.run(file).catch(() => {})}>
           {uploaded && (
             <Button type="link" onClick={() => void dropping.run({ params }).catch(() => {})}>
               {t('statistics.national.drop')}
@@ -112,10 +113,13 @@ function Upload({ organisationId, uploaded }: { organisationId: string; uploaded
           )}
         </SheetChoice>
       )}
-      {amiss !== undefined && (
-        <p className="refusal" role="alert">
-          {amiss}
-        </p>
+      {uploaded && notices.length > 0 && (
+        <details>
+          <summary>{t('statistics.national.notices', { number: notices.length })}</summary>
+          {notices.map((notice) => (
+            <p key={notice.zh}>{t(notice)}</p>
+          ))}
+        </details>
       )}
       <Refusal problem={putting.problem ?? dropping.problem} />
     </section>
