@@ -5,6 +5,7 @@ import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { usePages } from '../../shared/query.ts'
 import { Answer } from '../frame/Answer.tsx'
+import { ImportButton } from '../imports/ImportButton.tsx'
 import { EndPost } from '../posts/EndPost.tsx'
 import { Secretary } from './Secretary.tsx'
 
@@ -25,7 +26,10 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
       <Answer asked={asked}>
         {({ items }) =>
           items.length === 0 ? (
-            <p className="quiet">{t('console.posts.noneHere')}</p>
+            <>
+              <p className="quiet">{t('console.posts.noneHere')}</p>
+              <ImportButton kind="posts" organisationId={organisationId} />
+            </>
           ) : (
             <table className="plain" aria-labelledby="posts">
               <thead>
