@@ -21,6 +21,8 @@ export interface MemberFile {
   /** Whom the national system lists: members, the suspended ones too. */
   isListed: boolean
   values: Values
+  /** By item, the day that stands for a month of which no day is known. */
+  monthOnly: Partial<Values>
 }
 
 const names = sql`array[o.name_full, o.name, o.short_name]`
@@ -45,7 +47,7 @@ export const tooMany = (most: number) =>
 /** Everybody at this organisation and below, with their numbers opened: never to be shown as it is. @throws DomainError TOO_MANY_RECORDS */
 export async function listFiles(ctx: Context, { secrets }: Services, node: Node, most = 10_000): Promise<MemberFile[]> {
   const rows = await ctx.query(sql<MemberFile & { identity: Buffer; phone: Buffer | null }>`
-    select m.id, m.county, m.version, json_build_object('id', o.id, 'name', o.short_name, 'names', ${names}) as branch,
+    select m.id, m.county, m.version, m.month_only, json_build_object('id', o.id, 'name', o.short_name, 'names', ${names}) as branch,
       m.stage in ('FULL', 'PROBATIONARY') and m.membership in ('NORMAL', 'SUSPENDED') as is_listed, m.identity_sealed as identity, m.phone_sealed as phone,
       json_build_object('name', m.name, 'gender', m.gender, 'ethnicity', m.ethnicity, 'bornOn', m.born_on, 'education', m.education, 'stage', m.stage,
         'branch', o.name_full, 'joinedOn', concat(m.joined_on), 'fullMemberOn', concat(m.full_member_on), 'work', m.work, 'landline', m.landline,

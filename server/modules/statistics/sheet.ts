@@ -29,8 +29,9 @@ const columnsOf = (isFull: boolean) =>
     head: nationalItems.words[item].zh,
     width: widths[item] ?? 17,
     ...(days.has(item) && { format: 'yyyy-mm-dd' }),
-    value({ values: { [item]: value } }) {
+    value({ values: { [item]: value }, monthOnly }) {
       if (value === '') return null
+      if (monthOnly[item] === value) return `${value.slice(0, 4)}年${Number(value.slice(5, 7))}月`
       if (days.has(item)) return new Date(`${value}T00:00:00Z`)
       if (item === 'identityNumber') return isFull ? value : maskIdentity(value)
       return isFull && item === 'phone' ? value : shown(item, value).zh

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getMember, listMembers, putMember } from '#contract/members'
+import { getRosterBook } from '#contract/national'
 import { decidePostBatch, listPostBatches, listPostProposals } from '#contract/postbatches'
 import { getStatistics } from '#contract/statistics'
 import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#house'
@@ -190,6 +191,10 @@ test('a month stays a month until that date is edited, and a missing value is as
   })
   expect((await membersOf('南科村党支部')).items.find(({ name }) => name === '普月')?.monthOnlyDates).toEqual(['joinedOn'])
   expect(messagesOf(await load([row]))).toEqual([''])
+
+  const exported = await department.call(getRosterBook, { params: { organisationId: before.organisationId } })
+  const again = await previewFile(app, department, { ...roster([]), file: exported as Buffer })
+  expect(again.rows).toMatchObject([{ outcome: 'unchanged', cells: { joinedOn: '1985年3月' }, problems: [] }])
 
   const admin = await app.signIn('COMMITTEE_ADMIN', '金水河镇党委')
   const params = { organisationId: before.organisationId, memberId: before.id }
