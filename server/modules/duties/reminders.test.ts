@@ -187,7 +187,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
     await secretary.call(putSms, { body: { on: true } })
     await tell('请在月底前召开支部党员大会')
     await digest(addDays(today, 1))
-    expect(home.messages.map(({ text }) => text)).toEqual(['【一公里】您有1条新提醒，请打开“一公里”查看。'])
+    expect(home.messages.map(({ text }) => text)).toEqual(['您有1条新提醒，请打开“一公里”查看。'])
     expect((await secretary.call(getChannels)).messages.map(({ text }) => text)).toEqual(home.messages.map(({ text }) => text))
     expect(service.posted).toHaveLength(2)
     await secretary.call(putSms, { body: { on: false } })

@@ -19,6 +19,8 @@ export { addActs } from './acts.ts'
 export { type WatchedWish, watchedWishes } from './agreements.ts'
 export type { PostProposal, ProposalResult } from './batches/check.ts'
 export { addPostProposals, checkPostProposals, submitPostBatch } from './batches/propose.ts'
+export { openFor } from './numbers.ts'
+export { startSession } from './routes.ts'
 export { roleNameAt } from './posts.ts'
 export { withdrawPostProposals } from './batches/withdraw.ts'
 

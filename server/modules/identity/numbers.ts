@@ -1,6 +1,7 @@
 /** The number with which somebody signs in: whose it is at the first time, and another one later. */
 import { randomUUID } from 'node:crypto'
 import { endsInCases } from '#cases'
+import { maskedNumberValues, smsContent } from '#contract/smstemplates'
 import { welcomeGuests } from '#floating'
 import { keepOwnPhone, membersWithNumber } from '#members'
 import { findNode } from '#organisations'
@@ -110,7 +111,7 @@ export async function changePhone(ctx: Context, services: Services, phone: strin
   await keepOwnPhone(ctx, services, phone)
   ctx.audit({ operation: 'identity.changePhone', county: ctx.caller.post?.node.county ?? '000000', subjectId: id, rows: 1 })
   const masked = maskPhone(phone)
-  await outgoing.write(ctx, id, before, `【一公里】您以后用${masked}登录。如果不是您本人改的，请马上告诉支部书记。`, aDay)
+  await outgoing.write(ctx, id, before, smsContent('PHONE_CHANGED', maskedNumberValues(phone)), aDay)
   await tell(ctx, [id], {
     kind: 'identity.phone',
     title: { zh: `您以后用${masked}登录`, en: `You sign in with ${masked} from now on` },

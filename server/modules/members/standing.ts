@@ -2,6 +2,7 @@
 import { putMember } from '#contract/members'
 import type { BodyOf, Operation } from '#contract/operation'
 import { apart, holds, ofMembership, type Role, roles } from '#contract/roles'
+import { maskedNumberValues, smsContent } from '#contract/smstemplates'
 import {
   type Context,
   DomainError,
@@ -95,8 +96,8 @@ export async function agreeOnPhone(
 
 /** The new number is the only way in: whoever had the old one may not have been its owner. Both are told, in case it was. */
 export async function moveAccount(ctx: Context, { identity, outgoing, forget }: Services, accountId: string, phone: string): Promise<void> {
-  const text = `【一公里】支部已把您登录的号码改为${maskPhone(phone)}。如果不对，请马上告诉上级党组织。`
-  await outgoing.write(ctx, accountId, await identity.phoneOf(ctx, accountId), text, 86_400)
+  const content = smsContent('PHONE_MOVED', maskedNumberValues(phone))
+  await outgoing.write(ctx, accountId, await identity.phoneOf(ctx, accountId), content, 86_400)
   await identity.movePhone(ctx, accountId, phone)
   await identity.shutOut(ctx, accountId)
   ctx.after(() => forget(accountId))

@@ -1,5 +1,6 @@
 /** A message at each step for whoever left a telephone, and forgetting what is no longer needed. */
 import type { Whole } from '#cases'
+import { smsContent } from '#contract/smstemplates'
 import { addJob, attempt, type Context, DomainError, forgetFiles, type Job, type Services, sql, strangers } from '#platform'
 import { stateOf } from '#procedures'
 import { linkSecret, type NewToken, openReporter } from './tokens.ts'
@@ -15,7 +16,7 @@ async function sendMessage(
   { secrets, outgoing }: Pick<Services, 'secrets' | 'outgoing'>,
   kind: string,
   phone: string,
-  text: string,
+  content: Parameters<Services['outgoing']['write']>[3],
 ): Promise<void> {
   try {
     await attempt(ctx, 'report message', secrets.passing(kind, phone), mostADay, daySeconds)
@@ -23,7 +24,7 @@ async function sendMessage(
     if (error instanceof DomainError) return
     throw error
   }
-  await outgoing.write(ctx, 'reports', phone, `【一公里】${text}`, daySeconds)
+  await outgoing.write(ctx, 'reports', phone, content, daySeconds)
 }
 
 /** For whoever left a telephone. @param door by which the report came */
@@ -35,8 +36,10 @@ export async function sendLink(
   { id, secret, reporter }: NewToken,
   number: string,
 ): Promise<void> {
-  const text = `您反映的事已收到（尾号${number.slice(-4)}）。查询链接请勿转发：${origin}/snap/${id}#${linkSecret(secret)}`
-  if (reporter?.phone) await sendMessage(ctx, services, door, reporter.phone, text)
+  const [end, link] = [number.slice(-4), `/snap/${id}#${linkSecret(secret)}`]
+  const text = `您反映的事已收到（尾号${end}）。查询链接请勿转发：${origin}${link}`
+  if (reporter?.phone)
+    await sendMessage(ctx, services, door, reporter.phone, smsContent('REPORT_RECEIVED', { number: end }, { text, link }))
 }
 
 /** Nobody waits for messages. They hold no word that anybody typed, and of a complaint not even where it stands: others may read a telephone. */
@@ -50,18 +53,20 @@ export async function tellLater(ctx: Context, { id, number, defined, life }: Who
     await addJob(
       ctx,
       'reports.tellHolders',
-      { ids: holders.slice(n, n + atOnce).map((holder) => holder.id), text },
+      { ids: holders.slice(n, n + atOnce).map((holder) => holder.id), text, number: number.slice(-4) },
       { behind: Math.sign(n) },
     )
 }
 
 export const tellHolders = (services: Services): Job => ({
   name: 'reports.tellHolders',
-  async work(ctx, { ids, text }) {
+  async work(ctx, { ids, text, number }) {
+    // A job that an earlier version queued has no number.
+    const content = typeof number === 'string' ? smsContent('REPORT_NEWS', { number }, { text: String(text) }) : String(text)
     const rows = await ctx.query(sql<{ sealed: Buffer }>`
       select p.sealed from reports.token t join reports.reporter p on p.county = t.county and p.id = t.id where t.id = any(${ids}::uuid[])`)
     for (const phone of new Set(rows.map(({ sealed }) => openReporter(services, sealed).phone)))
-      await sendMessage(ctx, services, 'step', phone, String(text))
+      await sendMessage(ctx, services, 'step', phone, content)
   },
 })
 

@@ -1,5 +1,6 @@
 /** Sends each new holder one text message, between 08:00 and 20:00 Asia/Shanghai. */
 import type { Role } from '#contract/roles'
+import { smsContent } from '#contract/smstemplates'
 import { type Job, mayDisturb, type Services, sql } from '#platform'
 import { roleNameAt } from '../posts.ts'
 
@@ -27,8 +28,8 @@ export const smsJob = ({ hierarchy, outgoing, secrets }: Services): Job => ({
     for (const { phoneSealed, role, nodeId } of recipients) {
       const node = nodes.get(nodeId)
       if (node === undefined) continue
-      const text = `【一公里】您已被授予${node.name}的${roleNameAt(role, node).zh}岗位，请用本手机号登录。`
-      await outgoing.write(ctx, smsJobName, secrets.open(phoneSealed), text, usefulSeconds)
+      const text = `您已被授予${node.name}的${roleNameAt(role, node).zh}岗位，请用本手机号登录。`
+      await outgoing.write(ctx, smsJobName, secrets.open(phoneSealed), smsContent('POST_GRANTED', {}, { text }), usefulSeconds)
     }
     return rows.length === holdersPerPortion ? 'again' : undefined
   },
