@@ -1,0 +1,128 @@
+/** Data that released versions wrote opens whole in this version. The fixtures come from makeFixture.ts; add one for each release. */
+import { randomBytes } from 'node:crypto'
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
+import { databaseUrl, house, onServer } from '#house'
+import { type House, migrate, migrationFolders, platformTables, readConfig, setClock } from '#platform'
+import { modules } from '../../modules.ts'
+import { openYigongli } from '../../open.ts'
+import { mustBeOfZone } from '../../zone.ts'
+import { doAdded } from '../passTime.ts'
+import { assertTrue } from '../truth.ts'
+import { type Fixture, readFixture, restoreFixture } from './fixture.ts'
+import { describeSchema, query, summariseTables } from './inspect.ts'
+import { readVisible, signInSecretary } from './secretary.ts'
+
+/** Their rows become cases (reviews/005_cases.sql). */
+const replacedSince148b933 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
+
+const startingPoints = [
+  { name: '148b933', release: '148b933', isStranded: false, replaced: replacedSince148b933 },
+  { name: '148b933, stranded by 07f4d08c', release: '148b933', isStranded: true, replaced: replacedSince148b933 },
+  { name: '07f4d08c', release: '07f4d08c', isStranded: false, replaced: [] },
+]
+
+let freshSchema: string[]
+
+beforeAll(async () => {
+  const fresh = await house()
+  freshSchema = await describeSchema(fresh.url).finally(() => fresh.close())
+})
+
+const missingFrom = (lines: string[], others: string[]) => [...new Set(lines).difference(new Set(others))]
+
+describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced }) => {
+  const database = `upgrade_${randomBytes(5).toString('hex')}`
+  const url = databaseUrl(inject('adminUrl'), database)
+  let fixture: Fixture
+  let dataDir: string
+  let before: Awaited<ReturnType<typeof summariseTables>>
+
+  beforeAll(async () => {
+    fixture = await readFixture(release)
+    setClock(new Date(Date.parse(fixture.madeAt) + 600_000))
+    dataDir = await mkdtemp(join(tmpdir(), 'yigongli-upgrade-'))
+    await onServer(inject('adminUrl'), `create database ${database}`)
+    await restoreFixture(isStranded ? { ...fixture, dump: fixture.strandedDump ?? '' } : fixture, url, dataDir)
+    before = await summariseTables(url)
+  })
+
+  afterAll(async () => {
+    setClock(process.env['CLOCK'])
+    await onServer(inject('adminUrl'), `drop database if exists ${database} with (force)`)
+    await rm(dataDir, { recursive: true, force: true })
+  })
+
+  test('is unchanged after an upgrade whose last migration fails', async () => {
+    const schema = await describeSchema(url)
+    const broken = { name: 'broken', folder: join(dataDir, 'broken'), tables: [] }
+    await mkdir(broken.folder)
+    await writeFile(join(broken.folder, '001.sql'), 'select 1 / 0')
+    await mustBeOfZone(url, 'extranet')
+    await expect(migrate(url, [...migrationFolders(modules), broken])).rejects.toThrow(/broken\/001\.sql 失败.*\n数据库未作任何改动/)
+    expect(await describeSchema(url)).toEqual(schema)
+    expect(await summariseTables(url)).toEqual(before)
+  })
+
+  describe('after the upgrade', () => {
+    let upgraded: House
+
+    beforeAll(async () => {
+      upgraded = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
+    })
+    afterAll(() => upgraded.close())
+
+    test('has the schema of a new installation and is marked as an extranet', async () => {
+      const schema = await describeSchema(url)
+      expect({ extra: missingFrom(schema, freshSchema), missing: missingFrom(freshSchema, schema) }).toEqual({ extra: [], missing: [] })
+      expect(await query(url, 'select zone from migration.zone')).toEqual([{ zone: 'extranet' }])
+    })
+
+    test('has lost no rows', async () => {
+      const after = await summariseTables(url)
+      expect(before['members.member']?.rows).toBeGreaterThan(100)
+      const shrunk = Object.entries(before).filter(([table, { rows }]) => (after[table]?.rows ?? 0) < rows)
+      expect(shrunk.map(([table]) => table).toSorted()).toEqual(replaced)
+    })
+
+    test('opens every sealed value with the old key file and finds it by its hash', async () => {
+      const { secrets } = upgraded.services
+      let opened = 0
+      for (const { table, sealed = [] } of [...platformTables, ...modules.flatMap((module) => module.tables)]) {
+        for (const { column, hash } of sealed) {
+          const rows = await query<{ value: Buffer; stored: Buffer | null }>(
+            url,
+            `select ${column} as value, ${hash?.column ?? 'null'} as stored from ${table} where length(${column}) > 0`,
+          )
+          for (const { value, stored } of rows) {
+            const text = secrets.open(value)
+            if (hash !== undefined) expect(secrets.lookups(hash.kind, hash.of?.(text) ?? text), `${table}.${column}`).toContainEqual(stored)
+          }
+          opened += rows.length
+        }
+      }
+      expect(opened).toBeGreaterThan(before['members.member']?.rows ?? Infinity)
+    })
+
+    test('shows the same members, meetings and photo after a new sign-in', async () => {
+      expect(Math.min(fixture.visible.members.length, fixture.visible.gatherings.length)).toBeGreaterThan(5)
+      // Session tokens changed their format after 148b933, so its users sign in again.
+      if (release !== '148b933') expect(await readVisible(upgraded.app, fixture.session)).toEqual(fixture.visible)
+      expect(await readVisible(upgraded.app, await signInSecretary(upgraded.app))).toEqual(fixture.visible)
+    })
+
+    test('has a case for each promise and rectification, once the queued jobs have run', async () => {
+      const rowsOf = (table: string) => before[table]?.rows ?? 0
+      const expected = rowsOf('cases.case') + rowsOf('reviews.promise') + rowsOf('reviews.rectification')
+      await doAdded(upgraded, 'cases.openPast')
+      expect(await query(url, 'select from cases.case')).toHaveLength(expected)
+    })
+
+    test('has counters and duties that agree with the records, once the queued recount has run', async () => {
+      await doAdded(upgraded, 'overview.countAgain')
+      await expect(assertTrue(upgraded)).resolves.toBeUndefined()
+    })
+  })
+})
