@@ -20,13 +20,22 @@ const gates = [
 ]
 
 /** What the issues ask to see from end to end, and the weight of the first visit. Everything else in a browser is `pages` (docs/adr/0033). */
-const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,video,bundle}.test.ts']
+const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,video,bundle,go-live}.test.ts']
 
 /** Needs a spreadsheet program, and neither database nor pages. */
 const office = ['server/modules/cadres/form/office.test.ts']
 
 /** Long, and about processes, chance or who may ask rather than about SQL: they are not repeated on a second PostgreSQL. */
 const onlyOnce = ['server/{main,postgres,station/station,test/access,test/lives}.test.ts', 'server/modules/*/{histories,protocol}.test.ts']
+
+/** What CI repeats on the oldest supported PostgreSQL: migrations, upgrades, and a sample of the SQL of the main jobs. */
+const smoke = [
+  'server/platform/{migrate,logins,projections,database}.test.ts',
+  'server/test/upgrade/*.test.ts',
+  'server/test/{placement,province}.test.ts',
+  'server/modules/{members/members,meetings/meetings,cases/cases,reports/reports,services/services,overview/overview}.test.ts',
+  'server/modules/{imports,sms,setup,holidays}/{imports,sms,setup,holidays}.test.ts',
+]
 
 const onServer = {
   include: ['server/**/*.test.ts'],
@@ -81,6 +90,7 @@ export default defineConfig({
       },
       { test: { name: 'server', ...onServer } },
       { test: { name: 'second', ...onServer, exclude: [...onServer.exclude, ...onlyOnce] } },
+      { test: { name: 'smoke', ...onServer, include: smoke } },
       { test: { name: 'stories', include: stories, ...inBrowser } },
       // Needs Debian's `janus`, and neither database nor pages.
       { test: { name: 'janus', include: ['web/e2e/video.test.ts'], ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } } },

@@ -2,6 +2,7 @@
  * `npm test`: every gate, every test without a browser, the stories in one, and one line with the sum. A gate counts as one test.
  * `--pages`: all other tests in a browser, and nothing else. `--all`: both.
  * `--static`: only the gates, with those tests that need no database. `--integration`: only the tests of the server, but for a few long ones (for a second PostgreSQL, TEST_DATABASE_URL).
+ * `--smoke`: only migrations, upgrades and a sample of the server's tests (CI runs these on PostgreSQL 15).
  */
 import { spawn } from 'node:child_process'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
@@ -53,6 +54,7 @@ const modes: Record<string, { projects: string[]; hasGates: boolean }> = {
   '--static': { projects: ['gates'], hasGates: true },
   '--pages': { projects: ['pages'], hasGates: false },
   '--integration': { projects: ['second'], hasGates: false },
+  '--smoke': { projects: ['smoke'], hasGates: false },
 }
 
 const mode = modes[process.argv[2] ?? '']
