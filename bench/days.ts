@@ -1,6 +1,7 @@
 /**
  * `npm run test:days`: the demo is put and the stories are told as if it were another day: those on which calendars break.
  *   --only <words>   days whose name holds this
+ *   --project <name> a project of vitest.config.ts, such as `server` or `pure`; may be repeated. Default: `stories` and `pages`
  *   further arguments go to vitest, for example the name of a story
  */
 import { spawnSync } from 'node:child_process'
@@ -8,7 +9,10 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import calendar from 'chinese-days'
 
-const { values, positionals } = parseArgs({ options: { only: { type: 'string', default: '' } }, allowPositionals: true })
+const { values, positionals } = parseArgs({
+  options: { only: { type: 'string', default: '' }, project: { type: 'string', multiple: true, default: ['stories', 'pages'] } },
+  allowPositionals: true,
+})
 const home = fileURLToPath(new URL('..', import.meta.url))
 const year = new Date().getFullYear()
 
@@ -41,7 +45,13 @@ for (const [name, moment] of days.filter(([title]) => title.includes(values.only
   console.log(`\n== ${name}: ${day} ==`)
   const { status } = spawnSync(
     process.execPath,
-    ['node_modules/vitest/vitest.mjs', 'run', '--project', 'stories', '--project', 'pages', '--reporter=dot', ...positionals],
+    [
+      'node_modules/vitest/vitest.mjs',
+      'run',
+      ...values.project.flatMap((project) => ['--project', project]),
+      '--reporter=dot',
+      ...positionals,
+    ],
     { cwd: home, stdio: 'inherit', env: { ...process.env, CLOCK: moment.toISOString() } },
   )
   if (status !== 0) red.push(`${name}: ${day}`)

@@ -11,7 +11,7 @@ import { appendFile, cp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { house, othersEnded, type TestHouse } from '#house'
 import {
   type AuditReport,
@@ -26,6 +26,7 @@ import {
   WitnessProblem,
 } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
+import { clockedClient } from '../test/clockedClient.ts'
 
 let place: TestHouse
 let pool: Pool
@@ -40,7 +41,7 @@ const folders: string[] = []
 beforeAll(async () => {
   place = await house()
   pool = openPool(place.url, 'jobs', 4)
-  owner = new pg.Client({ connectionString: place.url })
+  owner = clockedClient(place.url)
   await owner.connect()
 })
 
@@ -234,8 +235,10 @@ describe('what is as it should be holds', () => {
   test('while a transaction is still open, and when it has ended', async () => {
     const insert = `insert into platform.audit (county, id, operation, actor_name, row_count) values ('530000', gen_random_uuid(), 'x.y', '系统', 1)`
     await othersEnded(place.url)
-    const slow = new pg.Client({ connectionString: place.url })
+    const slow = clockedClient(place.url)
     await slow.connect()
+    // A transaction left open by a failure would stall the projections of every other test file.
+    onTestFinished(() => slow.end())
     await slow.query(`begin; ${insert}`)
     await owner.query(insert)
     expect(await handOver(pool, witness)).toBe(0)

@@ -1,6 +1,6 @@
 /** Files: what they are is read from their bytes, pictures lose what they know of place and device, and nothing is kept twice. */
 import { createHash, randomUUID } from 'node:crypto'
-import { stat, utimes } from 'node:fs/promises'
+import { readdir, stat, utimes } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import sharp from 'sharp'
@@ -231,6 +231,9 @@ test('what was sent and then refused is gone from the disk after a day; what is 
   const { sha256 } = await files.prepare(refused)
   const beside = join(home.dataDir, 'files', sha256.slice(0, 2), sha256)
   const sweep = () => files.sweep((work) => home.inside(work))
+  // The file system stamps files with the real time, also when the test's clock is shifted.
+  for (const folderEntry of await readdir(join(home.dataDir, 'files'), { recursive: true }))
+    await utimes(join(home.dataDir, 'files', folderEntry), new Date(), new Date())
   await sweep()
   expect((await stat(beside)).size).toBeGreaterThan(0)
   const yesterday = new Date(Date.now() - 25 * 3_600_000)

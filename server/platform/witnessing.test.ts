@@ -9,7 +9,7 @@ import { mkdtempSync } from 'node:fs'
 import { cp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import pg from 'pg'
+import type pg from 'pg'
 import { pino } from 'pino'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { house, othersEnded, type TestHouse } from '#house'
@@ -18,6 +18,7 @@ import { openWitness, type RunningWitness } from '#witness'
 import { HandingOver } from './handingOver.ts'
 import { Metrics } from './metrics.ts'
 import { runWitnessing } from './witnessing.ts'
+import { clockedClient } from '../test/clockedClient.ts'
 
 let place: TestHouse
 let pool: Pool
@@ -53,7 +54,7 @@ afterAll(async () => {
 })
 
 async function connect(): Promise<pg.Client> {
-  const client = new pg.Client({ connectionString: place.url })
+  const client = clockedClient(place.url)
   await client.connect()
   return client
 }

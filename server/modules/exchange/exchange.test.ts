@@ -190,6 +190,8 @@ test('through a folder: half a file waits, junk is named, and a refused item blo
   const folder = join(outer.dataDir, 'diode')
   mkdirSync(folder)
   writeFileSync(join(folder, 'half.yglx'), 'yigongli exchange 1\n')
+  // The file system stamps files with the real time, also when the test's clock is shifted.
+  utimesSync(join(folder, 'half.yglx'), new Date(), new Date())
   writeFileSync(join(folder, 'junk'), 'junk')
   utimesSync(join(folder, 'junk'), 1, 1)
   await say('d', 'bad')

@@ -10,18 +10,18 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import exceljs from 'exceljs'
-import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as audit from '#contract/audit'
 import { signIn } from '#contract/identity'
 import { getMember, listMembers } from '#contract/members'
 import type { QueryIn } from '#contract/operation'
-import { onServer, type OpenTestHouse, openTestHouse, othersEnded, type Person } from '#house'
+import { type OpenTestHouse, openTestHouse, othersEnded, type Person } from '#house'
 import { handOver, readSecrets, sql, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
 import { filesBelow } from '../../test/imports.ts'
 import { partsOf } from '../../parts.ts'
 import { nameOfAct } from './acts.ts'
+import { clockedClient } from '../../test/clockedClient.ts'
 
 let place: OpenTestHouse
 let witness: RunningWitness
@@ -34,13 +34,15 @@ beforeAll(async () => {
   witness = await openWitness({ folder, host: '127.0.0.1', port: 0 })
   place = await openTestHouse(undefined, { secrets, witness: new Witness(() => witness, secrets) })
   // Acts of sixty days, a day apart, each in a transaction of its own.
+  const writer = clockedClient(place.url)
+  await writer.connect()
   for (let day = 60; day > 0; day -= 1) {
-    await onServer(
-      place.url,
+    await writer.query(
       `insert into platform.audit (county, id, at, operation, actor_name, row_count)
        values ('530000', gen_random_uuid(), platform.now() - make_interval(days => ${day}), 'x.y', '旧事', ${day})`,
     )
   }
+  await writer.end()
   auditor = await place.signIn('AUDITOR', '省委', { name: '吴凯' })
   secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
   const [memberId = ''] = await place.addMembers('甲村党支部', 2)
@@ -206,7 +208,7 @@ test('the auditor has the audit verified, and sees what was found', async () => 
   expect(end?.number).toBeGreaterThan(60)
   expect(end?.witnessKey).toBe(witness.publicKey)
 
-  const owner = new pg.Client({ connectionString: place.url })
+  const owner = clockedClient(place.url)
   await owner.connect()
   const { rows } = await owner.query<{ id: string }>(
     `update platform.audit set purpose = '例行' where purpose = '核对 联系方式' returning id, transaction::text`,
