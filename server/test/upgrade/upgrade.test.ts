@@ -115,7 +115,7 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
 
     test('has a case for each promise and rectification, once the queued jobs have run', async () => {
       const rowsOf = (table: string) => before[table]?.rows ?? 0
-      const expected = rowsOf('cases.case') + rowsOf('reviews.promise') + rowsOf('reviews.rectification')
+      const expected = rowsOf('cases."case"') + rowsOf('reviews.promise') + rowsOf('reviews.rectification')
       await doAdded(upgraded, 'cases.openPast')
       expect(await query(url, 'select from cases.case')).toHaveLength(expected)
     })
