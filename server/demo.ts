@@ -14,14 +14,15 @@ const refuse = (zh: string, en: string) => new Error(`${zh}\n${en}`)
 export async function isDemo(url: string, { demo: wanted, databaseUrl, smsUrl, production }: Config): Promise<boolean> {
   const pool = openPool(url, 'jobs', 1)
   const look = sql<{ marked: boolean; used: boolean }>`
-    select exists (select from identity.demo_person) as marked, exists (select from organisations.organisation) as used`
+    select exists (select from identity.demo_person) as marked, 
+      exists (select from organisations.organisation) or exists (select from setup.installation where in_progress) as used`
   const { marked, used } = await transact(pool, (ctx) => ctx.get(look), { reads: true }).finally(() => pool.end())
   if (marked) {
     const isReal = wanted === false || smsUrl !== undefined || (production && wanted !== true)
     if (!isReal) return true
     throw refuse(
-      '这个数据库里是演示数据：虚构的人用页面上显示的验证码就能登录，不能作为正式平台启动。请换一个空的数据库，再运行 npm run first。',
-      'This database holds the demo: its invented people sign in with codes that the page shows. It does not start as a real platform; name an empty database and run npm run first.',
+      '这个数据库里是演示数据：虚构的人用页面上显示的验证码就能登录，不能作为正式平台启动。请先用 npm run reset 删除演示数据，或用 DATA_DIR、DATABASE_URL 指定空的目录或数据库，再运行 npm run setup。',
+      'This database holds the demo: its invented people sign in with codes that the page shows. It does not start as a real platform; remove the demo with npm run reset, or name an empty DATA_DIR or DATABASE_URL, and run npm run setup.',
     )
   }
   if (!used) return wanted ?? (databaseUrl === undefined && !production)

@@ -1,20 +1,18 @@
 /**
  * `npm run first -- --organisation 中共云南省委员会 --short 云南省委 --area 530000000000 --name 张三 --phone 13…`
- * The first steps of an installation without the demo: all areas, the organisation at the top, and its security administrator,
- * who then grants every other post. Run it again with the same organisation for a second administrator: what reaches far takes two.
+ * The command-line alternative to the wizard, and the only way on the intranet: it creates the key file, the areas, the top organisation and one
+ * security administrator. Run it again with the same organisation to add a second administrator, who approves the first one's grants.
  */
-import { hash, randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { z } from 'zod'
 import { Phone } from '#contract/identity'
-import { agencies } from '#agencies'
-import { areas } from '#areas'
-import { addOrganisations, pathUnder } from '#organisations'
-import { type Context, idOf, notify, openPool, readConfig, type Services, sql, transact } from '#platform'
+import { type Context, notify, type Services, sql, transact } from '#platform'
 import { dayOf } from '#rules'
+import { createTopOrganisation } from '#setup'
+import { withInstallation } from './install.ts'
 import { openYigongli } from './open.ts'
 import { handOutPassword } from './password.ts'
-import { useDatabase } from './postgres.ts'
 
 const Wanted = z.object({
   organisation: z.string().min(2).max(80),
@@ -34,40 +32,20 @@ function read(): Wanted {
 }
 
 /** The organisation at the top, made when there is none yet. @throws Error when another one is at the top */
-async function top(ctx: Context, { organisation, short, area }: Wanted): Promise<string> {
+async function top(ctx: Context, services: Services, { organisation, short, area }: Wanted): Promise<string> {
   const there = await ctx.find(sql<{ id: string; nameFull: string }>`
     select id, name_full from organisations.organisation where parent_id is null`)
   if (there !== undefined) {
     if (there.nameFull === organisation) return there.id
     throw new Error(`最上级党组织已是${there.nameFull} / another organisation is at the top already`)
   }
-  const id = idOf(hash('sha256', organisation, 'buffer'))
-  await addOrganisations(ctx, [
-    {
-      id,
-      nameFull: organisation,
-      name: short,
-      shortName: short,
-      kind: 'LOCAL_COMMITTEE',
-      sector: 'GOV',
-      unitSituation: 'SAME_AS_SUPERIOR',
-      units: [],
-      parentId: null,
-      path: pathUnder('', id),
-      county: area.slice(0, 6),
-      areaCode: area,
-      establishedOn: dayOf(ctx.now),
-    },
-  ])
-  return id
+  const wanted = { nameFull: organisation, shortName: short, kind: 'LOCAL_COMMITTEE', sector: 'GOV', areaCode: area } as const
+  return (await createTopOrganisation(ctx, services, wanted)).id
 }
 
 /** @returns how many security administrators there are now */
 async function prepare(ctx: Context, services: Services, wanted: Wanted): Promise<number> {
-  const { there } = await ctx.get(sql<{ there: boolean }>`select exists (select from areas.area) as there`)
-  if (!there) await areas.seed?.(ctx, services)
-  const nodeId = await top(ctx, wanted)
-  await agencies.seed?.(ctx, services)
+  const nodeId = await top(ctx, services, wanted)
   const accountId = await services.identity.ensureAccount(ctx, {
     id: randomUUID(),
     name: wanted.name,
@@ -108,13 +86,10 @@ async function prepare(ctx: Context, services: Services, wanted: Wanted): Promis
 
 try {
   const wanted = read()
-  const config = readConfig(process.env)
-  const place = await useDatabase(config)
-  try {
-    const house = await openYigongli(config, place.url)
-    const owner = openPool(place.url, 'owner', 1)
+  await withInstallation(async ({ config, url, pool }) => {
+    const house = await openYigongli(config, url)
     try {
-      const administrators = await transact(owner, (ctx) => prepare(ctx, house.services, wanted))
+      const administrators = await transact(pool, (ctx) => prepare(ctx, house.services, wanted))
       console.log(
         `${wanted.name}是${wanted.short}的安全管理员，登录后可授予其他岗位 / is its security administrator and grants the other posts`,
       )
@@ -125,12 +100,9 @@ try {
         )
       }
     } finally {
-      await owner.end()
       await house.close()
     }
-  } finally {
-    await place.stop()
-  }
+  })
 } catch (error) {
   console.error((error as Error).message)
   process.exitCode = 1

@@ -5,7 +5,9 @@
  */
 import { existsSync } from 'node:fs'
 import {
+  createKeyFile,
   dataDirOf,
+  findKeyFile,
   keyFileOf,
   type KeyFile,
   listOld,
@@ -24,7 +26,7 @@ import { partsOf } from './parts.ts'
 import { useDatabase } from './postgres.ts'
 import { mustBeOfZone } from './zone.ts'
 
-const { KEY_FILE: named } = process.env
+const named = findKeyFile(process.env)
 const dataDir = dataDirOf(process.env)
 const path = keyFileOf(named, dataDir)
 const [command, purpose = '', number = '', sure] = process.argv.slice(2)
@@ -80,9 +82,12 @@ async function refuseNeeded(keys: KeyFile): Promise<void> {
 }
 
 try {
+  if (command !== 'drop' && !existsSync(path)) {
+    createKeyFile(path)
+    console.log(`✓ 已生成新的密钥文件 ${path}，只能用于新安装 / created a new key file, which only suits a new installation`)
+  }
   if (command === 'change' && isPurpose(purpose)) {
-    // A new installation begins with a key file of its own.
-    const keys = readKeys(existsSync(path) ? named : undefined, dataDir)
+    const keys = readKeys(named, dataDir)
     const next = Math.max(...numbersOf(keys[purpose])) + 1
     if (next > 255) throw new Error('编号已用完：先删去旧密钥 / no number is left: drop old keys first')
     writeKeys(path, { ...keys, [purpose]: { ...keys[purpose], [next]: newKey() } })

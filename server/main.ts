@@ -90,6 +90,8 @@ async function introduce(house: House, address: string, demo: boolean): Promise<
     say('\n演示人物（验证码由页面给出）/ people of the demo (the page shows the code):')
     for (const { phone, name, post } of people) say(`  ${phone}  ${name}  ${post}`)
   }
+  const hasTop = await transact(house.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })
+  if (hasTop === undefined) say('\n尚未初始化：请打开 npm run setup 给出的链接 / not set up yet: open the link that npm run setup prints')
   say('\nCtrl-C 停止 / stops everything\n')
 }
 

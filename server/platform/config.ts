@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { z } from 'zod'
 import type { VideoSettings } from '#video'
 
@@ -21,7 +22,6 @@ const Environment = z.object({
     .optional(),
   ROLE: z.enum(['web', 'worker', 'all']).default('all'),
   DEMO: z.enum(['0', '1']).optional(),
-  KEY_FILE: z.string().min(1).optional(),
   PUBLIC_URL: z
     .url({ protocol: /^https?$/, error: 'must be an address such as https://yigongli.example' })
     .refine((url) => new URL(url).pathname === '/' && new URL(url).search === '', 'must be scheme and host only, without a path')
@@ -133,6 +133,15 @@ const isLocal = (host: string): boolean => ['localhost', '::1'].includes(host) |
 export const dataDirOf = ({ DATA_DIR, ZONE }: Record<string, string | undefined>): string =>
   DATA_DIR || (ZONE === 'intranet' ? '.data-intranet' : '.data')
 
+/** Where `npm run setup` creates the key file unless KEY_FILE names a place. */
+export const defaultKeyFile = (dataDir: string): string => join(dataDir, 'production-keys.json')
+
+/** The key file of a real installation: KEY_FILE, or the default one if it exists. Undefined means development keys. */
+export function findKeyFile(environment: Record<string, string | undefined>): string | undefined {
+  const created = defaultKeyFile(dataDirOf(environment))
+  return environment['KEY_FILE'] || (existsSync(created) ? created : undefined)
+}
+
 /** By these the platform would call other machines, with people's numbers, records or voices. */
 const waysOut = ['SMS_URL', 'WEBHOOK_ORIGINS', 'JANUS_URL', 'TURN_URLS'] as const
 
@@ -150,8 +159,9 @@ export function readConfig(environment: Record<string, string | undefined>): Con
   if (e.ZONE === 'intranet' && wayOut !== undefined)
     throw new Error(`内网不向外发送任何内容，请去掉 ${wayOut} / the intranet sends nothing anywhere: remove ${wayOut}`)
   const production = e.NODE_ENV === 'production'
-  if (production && e.KEY_FILE === undefined) {
-    throw new Error('NODE_ENV=production 需要 KEY_FILE（密钥文件） / production needs KEY_FILE; the development key is refused')
+  const keyFile = findKeyFile(given)
+  if (production && keyFile === undefined) {
+    throw new Error('NODE_ENV=production 需要密钥文件：请先运行 npm run setup，或用 KEY_FILE 指明 / production needs a key file: run npm run setup first, or name it with KEY_FILE')
   }
   if (!isLocal(e.HOST) && e.PUBLIC_URL === undefined) {
     throw new Error(
@@ -180,7 +190,7 @@ export function readConfig(environment: Record<string, string | undefined>): Con
     databaseUrl: e.DATABASE_URL,
     role: e.ROLE,
     demo: e.DEMO === undefined ? undefined : e.DEMO === '1',
-    keyFile: e.KEY_FILE,
+    keyFile,
     publicUrl: e.PUBLIC_URL,
     proxies: e.TRUSTED_PROXIES,
     metricsToken: e.METRICS_TOKEN,

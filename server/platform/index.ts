@@ -6,7 +6,7 @@ export { findHeader, readJson } from './body.ts'
 export { listLooks } from './audit.ts'
 export type { AuditFinding } from './auditFindings.ts'
 export { addDocs } from './docs.ts'
-export { dataDirOf, readConfig, type Config } from './config.ts'
+export { dataDirOf, defaultKeyFile, findKeyFile, readConfig, type Config } from './config.ts'
 export { clockAhead, dateAhead, setClock } from './clock.ts'
 export { contains } from './contains.ts'
 export { type Account, type Caller, inNameOf, type Node, type Post, Scope } from './caller.ts'
@@ -69,6 +69,7 @@ export {
 export type { KeptFile } from './ranges.ts'
 export { listOld } from './rekey.ts'
 export {
+  createKeyFile,
   keyFileOf,
   type KeyFile,
   newKey,

@@ -279,8 +279,8 @@ export const readSecrets = (keyFile: string | undefined, dataDir: string): Secre
 /** The same, as it is written. */
 export function readKeys(keyFile: string | undefined, dataDir: string): KeyFile {
   const path = keyFileOf(keyFile, dataDir)
-  const text = read(path) ?? (keyFile === undefined ? make(path) : undefined)
-  if (text === undefined) throw new Error(`找不到密钥文件 ${path} / the key file is not there`)
+  const text = read(path) ?? (keyFile === undefined ? createKeyFile(path) : undefined)
+  if (text === undefined) throw new Error(`找不到密钥文件 ${path}：新安装请运行 npm run setup，否则请从备份恢复 / the key file is not there: run npm run setup for a new installation, otherwise restore it`)
   return parse(path, text)
 }
 
@@ -308,7 +308,8 @@ function read(path: string): string | undefined {
   }
 }
 
-function make(path: string): string {
+/** Creates a key file that only its owner can read; an existing one is kept. @returns its text */
+export function createKeyFile(path: string): string {
   const text = JSON.stringify(newKeys())
   mkdirSync(dirname(path), { recursive: true })
   try {

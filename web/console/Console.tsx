@@ -1,6 +1,8 @@
 /** The office face: organisation tree on the left, one page of the selected organisation in the middle, the record beside it. */
-import { type ComponentType, Fragment, type ReactNode } from 'react'
+import { type ComponentType, Fragment, lazy, type ReactNode, Suspense } from 'react'
 import { holds } from '#contract/roles'
+import { useBranding } from '../shared/branding.tsx'
+import { useT } from '../shared/i18n.ts'
 import { LocalRules } from '../shared/localRules.ts'
 import { SessionGate } from '../shared/session.tsx'
 // What all pages share stands before what a page has of its own, and paper after both: of equal rules the last holds.
@@ -15,11 +17,30 @@ import { Undoing } from './frame/undo.tsx'
 import './narrow.css'
 import './print.css'
 
+const FirstRun = lazy(async () => ({ default: (await import('./setup/FirstRun.tsx')).FirstRun }))
+
+/** The token of the link that `npm run setup` prints, if that link was opened. */
+const setupToken = (): string | undefined => (location.pathname === '/console/setup' ? /^#token=([\w-]+)/.exec(location.hash)?.[1] : undefined)
+
+// Pasting a new link over an old one changes only the fragment, which does not load the page.
+window.addEventListener('hashchange', () => setupToken() !== undefined && location.reload())
+
 /** @param around what another build puts around all pages, once somebody is signed in */
 export function Console({ around: Around = Fragment }: { around?: ComponentType<{ children: ReactNode }> }) {
+  const t = useT()
+  const { needsSetup } = useBranding()
+  const token = setupToken()
+  if (token !== undefined)
+    return (
+      <Looks>
+        <Suspense>
+          <FirstRun token={token} />
+        </Suspense>
+      </Looks>
+    )
   return (
     <Looks>
-      <SessionGate face="console" prefers={(post) => holds(post.role, 'read:organisation')}>
+      <SessionGate face="console" prefers={(post) => holds(post.role, 'read:organisation')} outside={needsSetup && <p className="note">{t('console.needsSetup')}</p>}>
         <LocalRules />
         {isCounter() && <Keeping />}
         <Undoing>

@@ -1,4 +1,5 @@
 import '../shared/polyfills.ts'
+import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import zhConsole from '../shared/i18n/zh/console.json'
 import { startFace } from '../shared/start.tsx'
@@ -6,6 +7,7 @@ import { Console } from './Console.tsx'
 import { becomeCounter, isCounter } from './counter/keeping.ts'
 
 if (isCounter()) becomeCounter()
+startBranding()
 void startFace({
   name: 'console',
   zh: { shared: zhShared, console: zhConsole },

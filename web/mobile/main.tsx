@@ -2,6 +2,7 @@ import '../shared/polyfills.ts'
 import { lazy } from 'react'
 import { isKiosk } from '../shared/device.ts'
 import zhMobile from '../shared/i18n/zh/mobile.json'
+import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import { startOffline } from '../shared/offline/offline.ts'
 import { startFace } from '../shared/start.tsx'
@@ -11,6 +12,7 @@ import { covers, holdsWords } from './sync/kinds.ts'
 const Kiosk = lazy(async () => ({ default: (await import('./kiosk/Kiosk.tsx')).Kiosk }))
 
 if (!isKiosk) startOffline(holdsWords, covers)
+startBranding()
 void startFace({
   name: 'mobile',
   zh: { shared: zhShared, mobile: zhMobile },

@@ -1,10 +1,12 @@
 import '../shared/polyfills.ts'
+import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import zhScreen from '../shared/i18n/zh/screen.json'
 import { startFace } from '../shared/start.tsx'
 import { Screen } from './Screen.tsx'
 import './screen.css'
 
+startBranding()
 void startFace({
   name: 'screen',
   // A command centre is dark unless somebody chose otherwise.

@@ -3,6 +3,7 @@
 type Kept =
   | 'device'
   | 'account'
+  | 'branding'
   | 'counter'
   | 'queue'
   | 'post'

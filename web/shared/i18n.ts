@@ -13,6 +13,8 @@ let fetchEnglish: () => Promise<Words> = () => Promise.resolve({})
 /** Each text by its whole key: `screen.title`. */
 const texts = { zh: new Map<string, string>(), en: new Map<string, string>() }
 let hasEnglish = false
+/** The installation's display name; undefined while it uses the product's. */
+let appName: string | undefined
 
 function learn(spoken: Language, words: object, prefix = ''): void {
   for (const [key, value] of Object.entries(words) as [string, string | object][])
@@ -50,6 +52,14 @@ export async function setLanguage(to: Language): Promise<void> {
   for (const listener of listeners) listener()
 }
 
+/** Shows this name in place of the product's: as `shared.name`, and as `{{app}}` in any text. @returns the name that page titles had */
+export function setAppName(name: string): string {
+  const before = appName ?? document.title.split(' · ').at(-1) ?? ''
+  appName = name
+  for (const listener of listeners) listener()
+  return before
+}
+
 function subscribe(listener: () => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
@@ -60,9 +70,10 @@ export const useLanguage = (): Language => useSyncExternalStore(subscribe, curre
 
 /** The text of a key with its `{{places}}` filled in. `count` chooses `key_one` or `key_other` where they exist; Chinese has no singular. */
 function textOf(key: string, values: Record<string, unknown>): string {
+  if (key === 'shared.name' && appName !== undefined) return appName
   const number = language === 'en' && values['count'] === 1 ? 'one' : 'other'
   const text = texts[language].get(`${key}_${number}`) ?? texts[language].get(key) ?? texts.zh.get(key) ?? key
-  return text.replaceAll(/\{\{(\w+)\}\}/g, (place, name: string) => (name in values ? [values[name]].join('') : place))
+  return text.replaceAll(/\{\{(\w+)\}\}/g, (place, name: string) => (name in values ? [values[name]].join('') : name === 'app' ? textOf('shared.name', {}) : place))
 }
 
 /** A word outside a component: of the pages by its key, or of a vocabulary by its value. */
@@ -71,7 +82,7 @@ export const word = (which: string | Word, values: Record<string, unknown> = {})
 
 /** The words: `t('screen.title')`, `t('screen.fresh', { seconds })`, `t(leaveReasons.words[reason])`. */
 export function useT(): typeof word {
-  useLanguage()
+  useSyncExternalStore(subscribe, () => `${language} ${appName ?? ''}`)
   return word
 }
 

@@ -4,6 +4,7 @@ import type { z } from 'zod'
 import { me as meOperation, type Me as MeShape, type Post as PostShape, signOut as signOutOperation } from '#contract/identity'
 import { isOffice } from '#contract/roles'
 import { type QueryClient, useQueryClient } from '@tanstack/react-query'
+import { Logo } from './branding.tsx'
 import { forgetHere, onSignedOut, type Problem, travelIn, waitingHere } from './client.ts'
 import { keep, kept } from './device.ts'
 import { useT } from './i18n.ts'
@@ -172,7 +173,7 @@ function Door({ children }: { children: ReactNode }) {
   return (
     <main className="door">
       <h1>
-        <img src="/icon.svg" alt="" width="40" height="40" /> {t('shared.name')}
+        <Logo size={40} /> {t('shared.name')}
       </h1>
       {children}
     </main>

@@ -7,6 +7,7 @@ import { numberInParts } from '#contract/cases'
 import { getCertificateIssuer } from '#contract/certificates'
 import type { ReturnsOf } from '#contract/operation'
 import { type CertificateContent, certificateIn, type CertificateOutcome, verifyCertificate } from '#pass'
+import { Logo } from '../shared/branding.tsx'
 import { untilInWords } from '../shared/certificates/words.ts'
 import { showDay } from '../shared/dates.ts'
 import { useLanguage, useT } from '../shared/i18n.ts'
@@ -99,7 +100,7 @@ export function Certificate() {
   return (
     <div className="verify-page verify-certificate">
       <header>
-        <img src="/icon.svg" alt="" width="40" height="40" />
+        <Logo size={40} />
         <h1>
           {title}
           <small>{t('certificates.check.lead')}</small>

@@ -4,6 +4,7 @@
  */
 import { useEffect, useRef, useState, type SubmitEvent } from 'react'
 import { type Verdict, verify } from '#pass'
+import { Logo } from '../shared/branding.tsx'
 import { useSay, useT } from '../shared/i18n.ts'
 import { useElder } from '../shared/looks.ts'
 import { useTrust } from '../shared/pass/trust.ts'
@@ -72,7 +73,7 @@ export function Verify() {
   return (
     <div className="verify-page">
       <header>
-        <img src="/icon.svg" alt="" width="40" height="40" />
+        <Logo size={40} />
         <h1>
           {t('verify.title')}
           <small>{t('verify.lead')}</small>

@@ -4,6 +4,7 @@ import { lazy, StrictMode, Suspense } from 'react'
 import { createRoot } from 'react-dom/client'
 import 'virtual:/tokens.css'
 import '../shared/faces.css'
+import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import zhVerify from '../shared/i18n/zh/verify.json'
 import { startWords } from '../shared/i18n.ts'
@@ -32,6 +33,7 @@ async function start(): Promise<void> {
     </StrictMode>,
   )
 }
+startBranding()
 void start()
 
 // Keeps this page for the time without a network.

@@ -1,0 +1,58 @@
+/** The installation's display name and logo. They are stored on the device, so they show at once and without a network. */
+import { useSyncExternalStore } from 'react'
+import type { ReturnsOf } from '#contract/operation'
+import { getBranding, getLogo, getManifest } from '#contract/setup'
+import { addressOf, callAsNobody } from './client.ts'
+import { keep, kept } from './device.ts'
+import { setAppName } from './i18n.ts'
+
+type Branding = ReturnsOf<typeof getBranding>
+
+const listeners = new Set<() => void>()
+let current: Branding = { displayName: null, logoVersion: null, needsSetup: false }
+
+const logoAddress = ({ logoVersion }: Branding): string =>
+  logoVersion === null ? '/icon.svg' : addressOf(getLogo, { query: { version: logoVersion } })
+
+function apply(branding: Branding): void {
+  const before = current
+  current = branding
+  if (branding.displayName !== null) {
+    document.title = document.title.replace(setAppName(branding.displayName), () => branding.displayName ?? '')
+    const app = location.pathname.startsWith('/console') ? 'console' : 'mobile'
+    document.querySelector('link[rel=manifest]')?.setAttribute('href', addressOf(getManifest, { query: { app } }))
+  }
+  if (branding.logoVersion !== before.logoVersion) {
+    const icon = document.querySelector('link[rel=icon]')
+    icon?.removeAttribute('type')
+    icon?.setAttribute('href', logoAddress(branding))
+  }
+  for (const listener of listeners) listener()
+}
+
+/** Reads the branding from the server; without a network the stored one stays. */
+export async function refreshBranding(): Promise<void> {
+  const branding = await callAsNobody(getBranding, {}).catch(() => undefined)
+  if (branding === undefined) return
+  keep('branding', JSON.stringify(branding))
+  apply(branding)
+}
+
+/** Call once when an app starts. */
+export function startBranding(): void {
+  const stored = kept('branding')
+  if (stored !== null) apply(JSON.parse(stored) as Branding)
+  void refreshBranding()
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener)
+  return () => listeners.delete(listener)
+}
+
+export const useBranding = (): Branding => useSyncExternalStore(subscribe, () => current)
+
+/** @param size width and height in CSS pixels */
+export function Logo({ size }: { size: number }) {
+  return <img src={logoAddress(useBranding())} alt="" width={size} height={size} />
+}
