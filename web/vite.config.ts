@@ -14,6 +14,23 @@ const tokens: Plugin = {
   load: (id) => (id === '\0tokens.css' ? tokensCss() : null),
 }
 
+/**
+ * antd's Table and Modal add styles without the nonce of `ConfigProvider`, to measure the scroll bar and to lock scrolling.
+ * The content security policy would refuse them, so they get the page's nonce like antd's other styles.
+ */
+const styleNonce: Plugin = {
+  name: 'styleNonce',
+  transform: {
+    filter: { id: /@rc-component[\\/]util[\\/]es[\\/]Dom[\\/]dynamicCSS\.js$/ },
+    handler(code, id) {
+      const statement = 'styleNode.innerHTML = css;'
+      if (!code.includes(statement)) throw new Error(`${id} has changed: adapt styleNonce in web/vite.config.ts`)
+      const setNonce = `styleNode.nonce ||= document.querySelector('meta[name="csp-nonce"]')?.content ?? '';`
+      return { code: code.replace(statement, `${setNonce} ${statement}`), map: null }
+    },
+  },
+}
+
 /** What a page needs of an operation to call it. The rest of the promise, its schemas above all, is kept by the server. */
 const called = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless'])
 const schemas = new Set(['params', 'query', 'body', 'returns'])
@@ -136,7 +153,7 @@ export default defineConfig({
   root: here('.'),
   base: '/',
   publicDir: here('public'),
-  plugins: [react(), tokens, opening, promises, shell],
+  plugins: [react(), tokens, styleNonce, opening, promises, shell],
   build: {
     outDir: here(isIntranet ? 'intranet/dist' : 'dist'),
     emptyOutDir: true,

@@ -74,7 +74,7 @@ describe('template and upload', () => {
     expect(sheet?.getCell('D2').dataValidation).toMatchObject({ type: 'list', formulae: ["'填写说明'!$D$5:$E$5"] })
     expect(['D5', 'E5'].map((cell) => template.getWorksheet('填写说明')?.getCell(cell).text)).toEqual(['男', '女'])
     const [[name, number, branch] = []] = newRows(1)
-    const joinedOn = (sheet?.getRow(1).values as string[]).findIndex((heading) => /加入党组织|入党/.test(heading))
+    const joinedOn = ((sheet?.getRow(1).values ?? []) as string[]).findIndex((heading) => /加入党组织|入党/.test(heading))
     for (const [column, text] of [
       [1, name],
       [2, number],

@@ -2,7 +2,10 @@
 import type { Module } from '#platform'
 import { jobs } from './jobs.ts'
 import { routes } from './routes.ts'
+import { seed } from './seed.ts'
 import { tables } from './tables.ts'
 import { tasks } from './tasks.ts'
 
-export const imports: Module = { name: 'imports', tables, handlers: routes, jobs, tasks }
+export { limits } from './spreadsheet/workbook.ts'
+
+export const imports: Module = { name: 'imports', tables, handlers: routes, jobs, tasks, seed }

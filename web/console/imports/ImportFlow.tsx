@@ -72,17 +72,18 @@ function useImport(importId: string | undefined, onDone: (() => void) | undefine
   const queries = useQueryClient()
   const input = { params: { importId: importId ?? '' } }
   const asked = useOperation(getImport, input, { enabled: importId !== undefined })
-  const state = asked.data?.state
+  const { state, version } = asked.data ?? {}
   useOperation(getImport, input, { enabled: state !== undefined && runningImportStates.includes(state), refetchInterval: pollMilliseconds })
-  const previous = useRef({ importId, state })
+  const previous = useRef({ importId, state, version })
   const noteState = useEffectEvent((current: typeof previous.current) => {
     const before = previous.current.importId === current.importId ? previous.current.state : undefined
     previous.current = current
-    if (before === undefined || before === current.state) return
-    if (runningImportStates.includes(before)) void queries.invalidateQueries()
-    if (current.state === 'IMPORTED') onDone?.()
+    if (before === undefined) return
+    // A short job may end between two polls, so any change of state or version counts.
+    void queries.invalidateQueries()
+    if (current.state === 'IMPORTED' && before !== 'IMPORTED') onDone?.()
   })
-  useEffect(() => noteState({ importId, state }), [importId, state])
+  useEffect(() => noteState({ importId, state, version }), [importId, state, version])
   return asked
 }
 

@@ -47,7 +47,7 @@ export function PreviewStep({ detail, onBack, onCancelled }: PreviewProps) {
       <Notices importId={detail.id} />
       <RowsTable
         detail={detail}
-        actions={(row) => (
+        renderActions={(row) => (
           <>
             <Button type="link" size="small" aria-label={t('imports.preview.editRow', row)} onClick={() => setEditing(row)}>
               {t('imports.preview.edit')}

@@ -22,10 +22,10 @@ const tones: Record<RowOutcome, Tone> = {
 
 interface RowsTableProps {
   detail: ImportDetail
-  actions?: (row: ImportRow) => ReactNode
+  renderActions?: (row: ImportRow) => ReactNode
 }
 
-export function RowsTable({ detail, actions }: RowsTableProps) {
+export function RowsTable({ detail, renderActions }: RowsTableProps) {
   const t = useT()
   const { counts } = detail
   const [chosen, setChosen] = useState<{ filter?: RowFilter | undefined; q: string; page: number }>({ q: '', page: 1 })
@@ -36,7 +36,7 @@ export function RowsTable({ detail, actions }: RowsTableProps) {
   const query = { q: chosen.q, offset: (page - 1) * pageSize, limit: pageSize, ...(filter === undefined ? {} : { filter }) }
   const asked = useOperation(listImportRows, { params: { importId: detail.id }, query }, { keep: true })
   const rows = asked.data?.items ?? []
-  const columns = useColumns(detail, rows, actions)
+  const columns = useColumns(detail, rows, renderActions)
   const options = [
     { value: '', label: `${t('imports.rows.all')} ${detail.progress.total}` },
     ...filters.map((value) => ({
@@ -85,7 +85,11 @@ export function RowsTable({ detail, actions }: RowsTableProps) {
   )
 }
 
-function useColumns({ fields }: ImportDetail, rows: readonly ImportRow[], actions: RowsTableProps['actions']): TableColumnsType<ImportRow> {
+function useColumns(
+  { fields }: ImportDetail,
+  rows: readonly ImportRow[],
+  renderActions: RowsTableProps['renderActions'],
+): TableColumnsType<ImportRow> {
   const t = useT()
   const problemsOf = ({ problems, corrected }: ImportRow) => (
     <ul className="import-problems">
@@ -107,7 +111,7 @@ function useColumns({ fields }: ImportDetail, rows: readonly ImportRow[], action
     { title: t('imports.rows.sheet'), dataIndex: 'sheet' },
     { title: t('imports.rows.line'), dataIndex: 'line' },
     { title: t('imports.rows.outcome'), render: (_, { outcome }) => <Mark tone={tones[outcome]}>{t(rowOutcomes.words[outcome])}</Mark> },
-    { title: t('imports.actions'), hidden: actions === undefined, render: (_, row) => actions?.(row) },
+    { title: t('imports.actions'), hidden: renderActions === undefined, render: (_, row) => renderActions?.(row) },
     { title: t('imports.rows.problems'), hidden: !hasProblems, render: (_, row) => problemsOf(row) },
     ...filledFields.map(({ key, heading }) => ({
       key,

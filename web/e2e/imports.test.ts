@@ -1,0 +1,79 @@
+/** 数据导入 in the browser: an untidy roster from upload to undo, and the demo's history. */
+import exceljs from 'exceljs'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { checkCharacter } from '#rules'
+import { buildWorkbook } from '../../server/test/importFile.ts'
+import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
+
+let faces: Faces
+beforeAll(async () => {
+  faces = await openFaces()
+})
+afterAll(() => faces.close())
+
+const identityNumber = (digits: string) => digits + checkCharacter(digits)
+
+async function download(page: Page, button: string): Promise<exceljs.Workbook> {
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()])
+  return new exceljs.Workbook().xlsx.readFile(await file.path())
+}
+
+async function checkPage(page: Page, name: string): Promise<void> {
+  await keepPicture(page, `console-import-${name}`)
+  expect.soft(await barriers(page), name).toEqual([])
+}
+
+test('an untidy roster is mapped, corrected in place, imported and undone', { timeout: 240_000 }, async () => {
+  const page = await faces.openAs('杨志强', '/console/imports?kind=roster', { size: 'console' })
+  const state = (text: string) => page.getByRole('status').getByText(text, { exact: true }).waitFor({ timeout: 60_000 })
+  expect((await download(page, '下载模板')).worksheets.map(({ name }) => name)).toEqual(['党员名册', '填写说明'])
+  await checkPage(page, 'upload')
+
+  const buffer = await buildWorkbook({
+    封面: [['党员名册'], ['填报单位：金水河镇党委']],
+    隔界村党支部: [
+      ['姓名', '身份证号', '族别', '文化程度', '哪年入的党', '爱好'],
+      ['盘文新', identityNumber('53253019810312997'), '瑶族', '高中', '2005.7', '象棋'],
+      ['邓秀新', identityNumber('53253019850820996'), '瑶族', '初中', '不详', ''],
+      ['李建新', '5325301990', '汉族', '大专', '2015-07-01', ''],
+    ],
+  })
+  await page.locator('input[type=file]').setInputFiles({ name: '隔界村名册.xlsx', mimeType: 'application/octet-stream', buffer })
+  await state('待匹配列')
+  await page.getByLabel('“哪年入的党”的对应字段').selectOption('joinedOn')
+  await page.getByText('工作表“隔界村党支部”的列：爱好').waitFor()
+  await checkPage(page, 'mapping')
+  await page.getByRole('button', { name: '开始校验' }).click()
+  await page.getByText('部分工作表或列不会导入').waitFor()
+  await page.getByRole('checkbox', { name: '我已核对' }).press('Space')
+  await page.getByRole('button', { name: '开始校验' }).press('Enter')
+  await state('待确认导入')
+
+  await page.reload()
+  await page.getByText('校验结果：新增 1 行，失败 2 行').waitFor()
+  await page.getByText('无法识别日期“不详”').waitFor()
+  await checkPage(page, 'preview')
+  await page.getByRole('button', { name: '修改“隔界村党支部”第 3 行' }).press('Enter')
+  const joinedOn = page.getByRole('dialog').locator('[aria-invalid=true]')
+  await joinedOn.click()
+  await checkPage(page, 'correction')
+  await joinedOn.fill('2010-07-01')
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: '确认导入（2 行）' }).click({ timeout: 60_000 })
+  await state('已导入')
+  await page.getByRole('cell', { name: '532*************' }).first().waitFor()
+  await checkPage(page, 'result')
+  expect((await download(page, '下载失败行')).worksheets[0]?.getCell('A2').text).toBe('李建新')
+
+  await page.getByRole('button', { name: '撤销导入' }).click()
+  await page.getByRole('button', { name: '确认撤销' }).click()
+  await state('已撤销导入')
+  await checkPage(page, 'undone')
+  expect(await page.locator('.ant-result').innerText()).toContain('失败 1 行，已撤销 2 行')
+  await page.getByRole('row', { name: /隔界村名册\.xlsx.*已撤销 2 行/ }).waitFor()
+
+  await page.getByRole('link', { name: '党群活动场所统计表.csv' }).click()
+  await page.getByRole('cell', { name: '县图书馆党员学习室' }).waitFor()
+  await checkPage(page, 'history')
+})
