@@ -1,0 +1,73 @@
+/** Invented workbooks for `npm run bench:import`. At scale 1: 820 organisations, 14,000 members and 1,400 posts. */
+import { PassThrough } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
+import exceljs from 'exceljs'
+import { checkCharacter } from '#rules'
+
+export const topName = '金平县委'
+
+export interface Sizes {
+  organisations: number
+  members: number
+  posts: number
+}
+
+export const sizesAt = (scale: number): Sizes => ({
+  organisations: Math.round(820 * scale),
+  members: Math.round(14_000 * scale),
+  posts: Math.round(1400 * scale),
+})
+
+/** One committee for every 40 branches. */
+const committeesOf = ({ organisations }: Sizes) => Math.ceil(organisations / 41)
+const branchesOf = (sizes: Sizes) => sizes.organisations - committeesOf(sizes)
+
+const characters = Array.from('安宁和平兴旺永丰长乐新华金银铜石山河江湖林竹松柏梅兰桃杏春秋')
+/** A different name of three characters for each number below 27,000. */
+const nameOf = (n: number) => [1, 30, 900].map((unit) => characters[Math.floor(n / unit) % 30]).join('')
+const committeeName = (n: number) => `${nameOf(n)}镇党委`
+const branchName = (n: number) => `${nameOf(n)}村党支部`
+const memberName = (n: number) => `${'李王张刘杨陈赵黄周吴'[n % 10]}${nameOf(Math.floor(n / 10)).slice(0, 2)}`
+const phoneOf = (n: number) => `198${String(n).padStart(8, '0')}`
+
+async function writeSheet(headings: string[], count: number, rowAt: (n: number) => (string | number)[]): Promise<Buffer> {
+  const stream = new PassThrough()
+  const content = buffer(stream)
+  const workbook = new exceljs.stream.xlsx.WorkbookWriter({ stream, useSharedStrings: true })
+  const sheet = workbook.addWorksheet('Sheet1')
+  sheet.addRow(['序号', ...headings]).commit()
+  for (let n = 0; n < count; n++) sheet.addRow([n + 1, ...rowAt(n)]).commit()
+  await workbook.commit()
+  return content
+}
+
+export function organisationsWorkbook(sizes: Sizes): Promise<Buffer> {
+  const committees = committeesOf(sizes)
+  return writeSheet(['党组织名称', '组织类别', '上级党组织', '成立日期'], sizes.organisations, (n) =>
+    n < committees
+      ? [committeeName(n), '基层党委', topName, '1984-03-01']
+      : [branchName(n - committees), '党支部', committeeName(n % committees), '2001-07-01'],
+  )
+}
+
+export function rosterWorkbook(sizes: Sizes): Promise<Buffer> {
+  const headings = ['姓名', '身份证号', '所在党支部', '性别', '民族', '学历', '人员类别', '入党时间', '转正时间', '手机号', '家庭住址']
+  const perBranch = sizes.members / branchesOf(sizes)
+  return writeSheet(headings, sizes.members, (n) => {
+    const bornOn = new Date(Date.UTC(1950, 0, 1 + (n % 12_000))).toISOString().slice(0, 10)
+    const serial = 101 + Math.floor(n / 12_000)
+    const digits = `532530${bornOn.replaceAll('-', '')}${serial}`
+    const branch = Math.floor(n / perBranch)
+    const person = [serial % 2 === 1 ? '男' : '女', '汉族', '大专', '正式党员', '2008-07-01', '2009-07-01', phoneOf(n)]
+    return [memberName(n), digits + checkCharacter(digits), branchName(branch), ...person, `金平县${nameOf(branch)}村${1 + (n % 200)}号`]
+  })
+}
+
+/** A secretary for every branch, then a recorder for as many as there are posts left. */
+export function postsWorkbook(sizes: Sizes): Promise<Buffer> {
+  const branches = branchesOf(sizes)
+  return writeSheet(['姓名', '手机号', '所在党组织', '岗位'], sizes.posts, (n) => {
+    const member = Math.ceil(((n % branches) * sizes.members) / branches) + 1 + Math.floor(n / branches)
+    return [memberName(member), phoneOf(member), branchName(n % branches), n < branches ? '支部书记' : '组织委员']
+  })
+}
