@@ -28,7 +28,7 @@ function gatewayOf({ keyFile, zone }: Config, demo: boolean): HouseOptions['sms'
   if (demo) return sendsNothing
   if (keyFile === undefined) {
     throw new Error(
-      '正式平台需要 KEY_FILE（密钥文件，可用 npm run keys 生成） / a real platform needs KEY_FILE; npm run keys makes one. For a demo, set DEMO=1 on an empty database',
+      '正式平台需要 KEY_FILE（密钥文件，可用 npm run setup 生成） / a real platform needs KEY_FILE; npm run setup makes one. For a demo, set DEMO=1 on an empty database',
     )
   }
   return zone === 'intranet' ? sendsNothing : createSmsGateway

@@ -161,7 +161,9 @@ export function readConfig(environment: Record<string, string | undefined>): Con
   const production = e.NODE_ENV === 'production'
   const keyFile = findKeyFile(given)
   if (production && keyFile === undefined) {
-    throw new Error('NODE_ENV=production 需要密钥文件：请先运行 npm run setup，或用 KEY_FILE 指明 / production needs a key file: run npm run setup first, or name it with KEY_FILE')
+    throw new Error(
+      'NODE_ENV=production 需要密钥文件：请先运行 npm run setup，或用 KEY_FILE 指明 / production needs a key file: run npm run setup first, or name it with KEY_FILE',
+    )
   }
   if (!isLocal(e.HOST) && e.PUBLIC_URL === undefined) {
     throw new Error(

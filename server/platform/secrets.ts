@@ -280,7 +280,10 @@ export const readSecrets = (keyFile: string | undefined, dataDir: string): Secre
 export function readKeys(keyFile: string | undefined, dataDir: string): KeyFile {
   const path = keyFileOf(keyFile, dataDir)
   const text = read(path) ?? (keyFile === undefined ? createKeyFile(path) : undefined)
-  if (text === undefined) throw new Error(`找不到密钥文件 ${path}：新安装请运行 npm run setup，否则请从备份恢复 / the key file is not there: run npm run setup for a new installation, otherwise restore it`)
+  if (text === undefined)
+    throw new Error(
+      `找不到密钥文件 ${path}：新安装请运行 npm run setup，否则请从备份恢复 / the key file is not there: run npm run setup for a new installation, otherwise restore it`,
+    )
   return parse(path, text)
 }
 

@@ -20,7 +20,8 @@ import './print.css'
 const FirstRun = lazy(async () => ({ default: (await import('./setup/FirstRun.tsx')).FirstRun }))
 
 /** The token of the link that `npm run setup` prints, if that link was opened. */
-const setupToken = (): string | undefined => (location.pathname === '/console/setup' ? /^#token=([\w-]+)/.exec(location.hash)?.[1] : undefined)
+const setupToken = (): string | undefined =>
+  location.pathname === '/console/setup' ? /^#token=([\w-]+)/.exec(location.hash)?.[1] : undefined
 
 // Pasting a new link over an old one changes only the fragment, which does not load the page.
 window.addEventListener('hashchange', () => setupToken() !== undefined && location.reload())
@@ -40,7 +41,11 @@ export function Console({ around: Around = Fragment }: { around?: ComponentType<
     )
   return (
     <Looks>
-      <SessionGate face="console" prefers={(post) => holds(post.role, 'read:organisation')} outside={needsSetup && <p className="note">{t('console.needsSetup')}</p>}>
+      <SessionGate
+        face="console"
+        prefers={(post) => holds(post.role, 'read:organisation')}
+        outside={needsSetup && <p className="note">{t('console.needsSetup')}</p>}
+      >
         <LocalRules />
         {isCounter() && <Keeping />}
         <Undoing>

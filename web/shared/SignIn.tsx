@@ -1,6 +1,7 @@
 /** Signing in: phone and code, or password; in the demo its people, one tap each. The same page for all three faces. */
 import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 'react'
 import { listDemoPeople, requestCode, signIn } from '#contract/identity'
+import { Logo } from './branding.tsx'
 import { Problem } from './client.ts'
 import { phoneIn } from './digits.ts'
 import { deviceId } from './device.ts'
@@ -104,7 +105,7 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
     <main className={`sign-in sign-in-${face}`}>
       <section>
         <header className="sign-in-head">
-          <img src="/icon.svg" alt="" width="52" height="52" />
+          <Logo size={52} />
           <p className="sign-in-name">
             <b>{t('shared.name')}</b> {t('shared.nameEnglish')}
             <small>{t('shared.promise')}</small>

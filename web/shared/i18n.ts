@@ -73,7 +73,9 @@ function textOf(key: string, values: Record<string, unknown>): string {
   if (key === 'shared.name' && appName !== undefined) return appName
   const number = language === 'en' && values['count'] === 1 ? 'one' : 'other'
   const text = texts[language].get(`${key}_${number}`) ?? texts[language].get(key) ?? texts.zh.get(key) ?? key
-  return text.replaceAll(/\{\{(\w+)\}\}/g, (place, name: string) => (name in values ? [values[name]].join('') : name === 'app' ? textOf('shared.name', {}) : place))
+  return text.replaceAll(/\{\{(\w+)\}\}/g, (place, name: string) =>
+    name in values ? [values[name]].join('') : name === 'app' ? textOf('shared.name', {}) : place,
+  )
 }
 
 /** A word outside a component: of the pages by its key, or of a vocabulary by its value. */

@@ -2,21 +2,30 @@
 import { areaNames } from '#areas'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { administratorRoles, type ChecklistItem, type getChecklist as operation } from '#contract/setup'
+import { administratorRoles, type getChecklist as operation } from '#contract/setup'
 import { type Context, type Node, type Services, sql, type Task } from '#platform'
+import { heldToday, listChecks } from './checks.ts'
 
 type Checklist = ReturnsOf<typeof operation>
 
-const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
-
-export async function getChecklist(ctx: Context, _services: Services, top: Node): Promise<Checklist> {
-  const { areaCode, inProgress, ...names } = await ctx.get(sql<{ nameFull: string; shortName: string; areaCode: string; inProgress: boolean }>`
+export async function getChecklist(ctx: Context, services: Services, top: Node): Promise<Checklist> {
+  const { areaCode, inProgress, ...names } = await ctx.get(sql<{
+    nameFull: string
+    shortName: string
+    areaCode: string
+    inProgress: boolean
+  }>`
     select o.name_full, o.short_name, o.area_code, i.in_progress from organisations.organisation o, setup.installation i where o.id = ${top.id}`)
   const administrators = await ctx.query(sql<Checklist['administrators'][number]>`
     select a.name, p.role from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = ${top.id} and p.role = any(${administratorRoles}::text[]) and ${heldToday}
     order by array_position(${administratorRoles}::text[], p.role), p.granted_at`)
-  const items: ChecklistItem[] = []
+  const items = await listChecks(
+    ctx,
+    services,
+    top,
+    administrators.map(({ role }) => role),
+  )
   const areaName = (await areaNames(ctx, [areaCode])).get(areaCode) ?? areaCode
   return { organisation: { ...names, areaName }, administrators, items, finished: !inProgress }
 }

@@ -22,12 +22,20 @@ export function ChecklistTable({ checklist: { items, finished } }: { checklist: 
   function linkOf({ key, state }: ChecklistItem) {
     const isPage = key === 'holidays' || key === 'rules'
     if (isPage && !pages.includes(key)) return null
-    return <Link href={isPage ? pathOf(key, organisationId) : `/setup?step=${key}`} className="link">{t(state === 'DONE' ? 'setup.view' : 'setup.handle')}</Link>
+    return (
+      <Link href={isPage ? pathOf(key, organisationId) : `/setup?step=${key}`} className="link">
+        {t(state === 'DONE' ? 'setup.view' : 'setup.handle')}
+      </Link>
+    )
   }
 
   return (
     <>
-      <Alert type={missing > 0 ? 'warning' : 'success'} showIcon title={t(missing > 0 ? 'setup.missing' : 'setup.ready', { count: missing })} />
+      <Alert
+        type={missing > 0 ? 'warning' : 'success'}
+        showIcon
+        title={t(missing > 0 ? 'setup.missing' : 'setup.ready', { count: missing })}
+      />
       <Table<ChecklistItem>
         size="middle"
         pagination={false}

@@ -77,7 +77,9 @@ function FirstSteps({ token, areas }: { token: string; areas: readonly Area[] })
         layout="vertical"
         scrollToFirstError={{ focus: true }}
         initialValues={{ kind: 'LOCAL_COMMITTEE', sector: 'GOV', goLiveOn: today, administrators: [{}, {}] }}
-        onFinish={() => (step === 'administrators' ? void saving.run(form.getFieldsValue(true) as Values).catch(() => {}) : setIndex(index + 1))}
+        onFinish={() =>
+          step === 'administrators' ? void saving.run(form.getFieldsValue(true) as Values).catch(() => {}) : setIndex(index + 1)
+        }
       >
         {step === 'top' && <TopFields areas={areas} onArea={suggestNames} />}
         {step === 'branding' && (
@@ -129,7 +131,12 @@ export function FirstRun({ token }: { token: string }) {
       {data !== undefined ? (
         <FirstSteps token={token} areas={data.areas} />
       ) : error?.code === 'SETUP_LINK_INVALID' ? (
-        <Result status="warning" title={t('setup.linkInvalid')} subTitle={error.message} extra={<Button href="/console">{t('setup.toSignIn')}</Button>} />
+        <Result
+          status="warning"
+          title={t('setup.linkInvalid')}
+          subTitle={error.message}
+          extra={<Button href="/console">{t('setup.toSignIn')}</Button>}
+        />
       ) : error ? (
         <Failed problem={error} retry={() => void refetch()} />
       ) : (

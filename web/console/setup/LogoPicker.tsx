@@ -19,7 +19,8 @@ export function LogoPicker({ preview, onPick, onRemove }: LogoPickerProps) {
   const [refused, setRefused] = useState(false)
 
   async function check(file: File): Promise<void> {
-    const image = accepted.includes(file.type) && file.size <= maxLogoBytes ? await createImageBitmap(file).catch(() => undefined) : undefined
+    const image =
+      accepted.includes(file.type) && file.size <= maxLogoBytes ? await createImageBitmap(file).catch(() => undefined) : undefined
     const isUsable = image !== undefined && Math.max(image.width, image.height) <= 5000
     setRefused(!isUsable)
     if (isUsable) onPick(file)

@@ -38,18 +38,22 @@ const relatedPages: Partial<Record<Step, readonly Page[]>> = {
 }
 
 const alertTypes = { DONE: 'success', ADVISED: 'info', MISSING: 'warning' } as const
-const refreshMilliseconds = 5000
+const refreshMilliseconds = 15_000
 
 function StepContent({ step, organisationId, checklist }: { step: Step; organisationId: string; checklist: Checklist }) {
   const t = useT()
   const mayImport = useMayImport()
   const kind = imports[step]
   if (kind !== undefined)
-    return mayImport(kind, organisationId) ? <ImportFlow key={kind} kind={kind} organisationId={organisationId} /> : <p>{t('setup.otherPost')}</p>
+    return mayImport(kind, organisationId) ? (
+      <ImportFlow key={kind} kind={kind} organisationId={organisationId} />
+    ) : (
+      <p>{t('setup.otherPost')}</p>
+    )
   if (step === 'top') return <TopSettings organisationId={organisationId} checklist={checklist} />
   if (step === 'branding') return <BrandingSettings organisationId={organisationId} />
   if (step === 'administrators') return <Administrators checklist={checklist} />
-  return step === 'sms' ? <SmsSettings organisationId={organisationId} /> : <ChecklistTable checklist={checklist} />
+  return step === 'sms' ? <SmsSettings /> : <ChecklistTable checklist={checklist} />
 }
 
 export function SetupPage() {
@@ -74,7 +78,9 @@ export function SetupPage() {
               {item && <Alert role="status" type={alertTypes[item.state]} showIcon title={t(item.detail)} />}
               <StepContent step={step} organisationId={organisationId} checklist={checklist} />
               <div className="wizard-buttons">
-                {previous && <Button onClick={() => open(previous)}>{t('setup.previousStep', { step: t(`setup.step.${previous}`) })}</Button>}
+                {previous && (
+                  <Button onClick={() => open(previous)}>{t('setup.previousStep', { step: t(`setup.step.${previous}`) })}</Button>
+                )}
                 {next && <Button onClick={() => open(next)}>{t('setup.nextStep', { step: t(`setup.step.${next}`) })}</Button>}
                 {relatedPages[step]
                   ?.filter((page) => pages.includes(page))

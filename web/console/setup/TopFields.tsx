@@ -26,7 +26,15 @@ function optionsOf(areas: readonly Area[]): Option[] {
 }
 
 /** `DayField` with the props that an antd form gives its control. */
-export function DayInput({ value = null, onChange, id = '' }: { value?: string | null; onChange?: (day: string | null) => void; id?: string }) {
+export function DayInput({
+  value = null,
+  onChange,
+  id = '',
+}: {
+  value?: string | null
+  onChange?: (day: string | null) => void
+  id?: string
+}) {
   return <DayField id={id} value={value} onDay={(day) => onChange?.(day)} />
 }
 
