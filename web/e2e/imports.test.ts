@@ -1,4 +1,4 @@
-/** 数据导入 in the browser: an untidy roster from upload to undo, and the demo's history. */
+/** 数据导入 in the browser: an untidy roster from upload to result, and an undo from the history. */
 import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -24,7 +24,7 @@ async function checkPage(page: Page, name: string): Promise<void> {
   expect.soft(await barriers(page), name).toEqual([])
 }
 
-test('an untidy roster is mapped, corrected in place, imported and undone', { timeout: 240_000 }, async () => {
+test('an untidy roster is mapped, corrected and imported, and an earlier import is undone', { timeout: 240_000 }, async () => {
   const page = await faces.openAs('杨志强', '/console/imports?kind=roster', { size: 'console' })
   const state = (text: string) => page.getByRole('status').getByText(text, { exact: true }).waitFor({ timeout: 60_000 })
   expect((await download(page, '下载模板')).worksheets.map(({ name }) => name)).toEqual(['党员名册', '填写说明'])
@@ -66,14 +66,14 @@ test('an untidy roster is mapped, corrected in place, imported and undone', { ti
   await checkPage(page, 'result')
   expect((await download(page, '下载失败行')).worksheets[0]?.getCell('A2').text).toBe('李建新')
 
+  await page.getByRole('row', { name: /隔界村名册\.xlsx.*新增 2 行/ }).waitFor()
+
+  // The demo's own import is undone: new members of this branch are at once in other records, and an undo keeps them.
+  await page.getByRole('link', { name: '党群活动场所统计表.csv' }).click()
+  await page.getByRole('cell', { name: '县图书馆党员学习室' }).waitFor()
   await page.getByRole('button', { name: '撤销导入' }).click()
   await page.getByRole('button', { name: '确认撤销' }).click()
   await state('已撤销导入')
+  await page.getByRole('row', { name: /党群活动场所统计表\.csv.*已撤销 3 行/ }).waitFor()
   await checkPage(page, 'undone')
-  expect(await page.locator('.ant-result').innerText()).toContain('失败 1 行，已撤销 2 行')
-  await page.getByRole('row', { name: /隔界村名册\.xlsx.*已撤销 2 行/ }).waitFor()
-
-  await page.getByRole('link', { name: '党群活动场所统计表.csv' }).click()
-  await page.getByRole('cell', { name: '县图书馆党员学习室' }).waitFor()
-  await checkPage(page, 'history')
 })
