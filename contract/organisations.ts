@@ -4,7 +4,7 @@ import { topAdministrators } from './installation.ts'
 import { operation } from './operation.ts'
 import { Particulars } from './particulars.ts'
 import { vocabulary, type Words } from './vocabulary.ts'
-import { Day, Id, idParams, line, Moment, OfficePhone, page, PageQuery, Sentence, text, Version } from './words.ts'
+import { AreaCode, Day, Id, idParams, line, Moment, OfficePhone, page, PageQuery, Sentence, text, Version } from './words.ts'
 
 export const organisationKinds = vocabulary({
   LOCAL_COMMITTEE: { zh: '地方党委', en: 'Local committee' },
@@ -53,6 +53,23 @@ export const seatSources = vocabulary({
 /** What a finding asks: a second look, or an act. */
 export const severities = vocabulary({ WARN: { zh: '提醒', en: 'Notice' }, DUTY: { zh: '需要办理', en: 'To be done' } })
 
+/** How much of a founding date is known. */
+export const datePrecisions = vocabulary({
+  DAY: { zh: '年月日', en: 'Day' },
+  MONTH: { zh: '年月', en: 'Month' },
+  YEAR: { zh: '年', en: 'Year' },
+  UNKNOWN: { zh: '不详', en: 'Unknown' },
+})
+
+/** YYYY-MM-DD, YYYY-MM or YYYY; null when unknown. */
+const FoundingDate = z
+  .string()
+  .refine(
+    (date) => /^\d{4}(-\d\d){0,2}$/.test(date) && Day.safeParse(`${date}-01-01`.slice(0, 10)).success,
+    '需要形如 1985-03-12、1985-03 或 1985 的日期 / must be a date like 1985-03-12, 1985-03 or 1985',
+  )
+  .nullable()
+
 export const Unit = z.strictObject({ name: line(80), creditCode: z.string().max(18).nullable() })
 export const Seat = z.strictObject({
   role: z.enum(seatRoles),
@@ -99,7 +116,9 @@ export const Organisation = OrganisationRow.extend({
   unitSituation: z.enum(unitSituations),
   units: z.array(Unit),
   particulars: Particulars,
+  /** The first day of the month or year when only that is known, and 1921-07-01 when it is unknown. */
   establishedOn: Day,
+  establishedPrecision: z.enum(datePrecisions),
   dissolvedOn: Day.nullable(),
   version: Version,
   term: Term.nullable(),
@@ -195,6 +214,10 @@ export const Change = z.discriminatedUnion('kind', [
     organisationKind: z.enum(organisationKinds),
     sector: z.enum(sectors),
     units: z.array(Unit).max(20).default([]),
+    /** Inside the area of the caller's organisation. Default: the superior's area. */
+    areaCode: AreaCode.optional(),
+    /** For an organisation that exists already and is only being entered. Default: it is founded on the effective date. */
+    establishedOn: FoundingDate.optional(),
     /** Further particulars are entered once it is there. */
     contactName: text(40).default(''),
     contactPhone: OfficePhone.default(''),
@@ -283,6 +306,28 @@ export const listChanges = operation({
   returns: page(ChangeRecord),
 })
 
+export const putBasics = operation({
+  id: 'organisations.putBasics',
+  method: 'PUT',
+  path: '/organisations/:organisationId/basics',
+  summary: { zh: '更正党组织的行政区划、所属领域和成立日期', en: 'Correct the area, sector and founding date of an organisation' },
+  access: { may: 'change:organisation', within: 'organisationId', expect: changers },
+  params: idParams('organisationId'),
+  /** Fields that are not sent stay as they are. */
+  body: z.strictObject({
+    /** Inside the area of the caller's organisation. Only the top organisation corrects its own. */
+    areaCode: AreaCode.optional(),
+    /** Also gives the new area to the subordinates that only copied the old one. */
+    includeBelow: z.boolean().default(false),
+    sector: z.enum(sectors).optional(),
+    establishedOn: FoundingDate.optional(),
+    version: Version,
+  }),
+  /** `corrected` counts the organisations that changed, without groups. */
+  returns: z.object({ corrected: z.int(), version: Version }),
+  fails: ['STALE_VERSION'],
+})
+
 export const getGoLiveDay = operation({
   id: 'organisations.getGoLiveDay',
   method: 'GET',
@@ -309,5 +354,9 @@ export const putGoLiveDay = operation({
 
 /** Names of events as the audit log shows them. */
 export const auditNames: Record<string, Words> = {
+  'organisations.organisation.basicsCorrected': {
+    zh: '更正党组织的行政区划等基本信息',
+    en: 'Correct the area or other basics of an organisation',
+  },
   'organisations.goLiveDay.set': { zh: '设置上线日期', en: 'Set the go-live day' },
 }

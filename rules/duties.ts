@@ -5,6 +5,9 @@
  * UPCOMING until the last days of the period, then DUE_SOON, and still DUE_SOON while a gathering of the period may be recorded in
  * time (MEET-LATE-ENTRY); MISSED after that. MET when enough valid segments are on record, MET_LATE_ENTRY when it takes late ones
  * to reach the number. NOT_APPLICABLE and EXEMPT say why.
+ *
+ * With a go-live day, periods that ended before it are left out unless something is on record in them. A period that is running on that
+ * day is asked for only if at least half of it remains (DUTY-PRORATE), and is never MISSED: its meeting may be in the paper book.
  */
 import { type Fraction, fractionOf, leastOf } from './arithmetic.ts'
 import { said as withSource } from './cite.ts'
@@ -26,6 +29,8 @@ export interface Circumstances extends Measured {
   exceptions: readonly ({ ruleId: string } & Span)[]
   /** Since when it keeps its records here; what was held before may stand elsewhere. Today while it has not come yet. */
   recordsFrom: string
+  /** The installation's go-live day; absent or null when it has none. */
+  goLiveOn?: string | null
 }
 
 /** A confirmed segment, or a review of members that was closed. */
@@ -97,7 +102,8 @@ export function dutiesOf(organisation: Circumstances, record: readonly OnRecord[
         return dutiesOfLife(organisation, meeting, held, today)
       })
     : []
-  return [...life, ...standing(organisation, today)]
+  const applicable = life.filter(({ periodEnd, done }) => done > 0 || periodEnd >= (organisation.goLiveOn ?? ''))
+  return [...applicable, ...standing(organisation, today)]
 }
 
 type Meeting = (typeof meetings)[number]
@@ -188,7 +194,11 @@ function judged({ organisation, meeting, period, held, condition, today }: Case)
   const asked = isThereLongEnough(period, when, [existed]) ? owing * least : 0
   // Nor is it said to be missed when the branch did not keep its records here yet.
   const unknown = period.start < organisation.recordsFrom && today > recordBy(period, when)
-  const required = ended || unknown ? Math.min(asked, done) : asked
+  const goLiveOn = organisation.goLiveOn ?? ''
+  const predatesGoLive =
+    period.start < goLiveOn && (today > recordBy(period, when) || !isThereLongEnough(period, when, [{ from: goLiveOn, until: null }]))
+  const excuse = predatesGoLive ? beforeGoLive : unknown ? notHereYet : undefined
+  const required = ended || excuse !== undefined ? Math.min(asked, done) : asked
   const inTime = counts(valid.filter(({ lateEntry }) => !lateEntry))
   const told: Told = {
     when,
@@ -206,10 +216,7 @@ function judged({ organisation, meeting, period, held, condition, today }: Case)
   )
   const [state, why] =
     required === 0
-      ? ([
-          'NOT_APPLICABLE',
-          notLongEnough(told, ended ? gone : owing === 0 ? condition?.absent : unknown && asked > 0 ? notHereYet : undefined),
-        ] as const)
+      ? (['NOT_APPLICABLE', notLongEnough(told, ended ? gone : owing === 0 ? condition?.absent : asked > 0 ? excuse : undefined)] as const)
       : inTime.length >= required
         ? (['MET', met(told)] as const)
         : done >= required
@@ -293,6 +300,7 @@ const recordBy = ({ end }: Period, when: When) => addDays(end, count('MEET-LATE-
 const dueSoonFrom = ({ per, end }: Period, when: When) => addDays(end, -count('DUTY-DUE-SOON', per, when))
 
 const gone: Sentence = { zh: '党支部没有到期末就撤销了', en: 'The branch ended before the time was up' }
+const beforeGoLive: Sentence = { zh: '期初平台尚未上线', en: 'The platform was not yet live at the start' }
 const notHereYet: Sentence = { zh: '党支部还没有开始在这里记录', en: 'The branch did not keep its records here yet' }
 
 function notLongEnough({ meeting, period }: Told, absent: Sentence | undefined): Sentence {
@@ -344,17 +352,23 @@ function entry(
   }
 }
 
-/** Thresholds and terms that call for something: open until it is done, overdue once its last day has passed. */
+/** Thresholds and terms that call for something: open until it is done, overdue once its last day has passed, unless that was before go-live. */
 function standing(organisation: Circumstances, today: string): OwedDuty[] {
   if (organisation.dissolvedOn !== null && organisation.dissolvedOn <= today) return []
   const inForce = organisation.exceptions.filter(({ from, until }) => from <= today && (until ?? forever) >= today)
+  const goLiveOn = organisation.goLiveOn ?? ''
   return datedFindings(organisation, organisation.counts, inForce, today)
     .filter(({ severity }) => severity === 'DUTY')
+    .map(({ since = organisation.establishedOn, by = forever, ...finding }) => ({
+      ...finding,
+      since: since < goLiveOn && goLiveOn <= today ? goLiveOn : since,
+      by: by < goLiveOn ? forever : by,
+    }))
     .map(({ ruleId, sentence, excepted, since, by }) => ({
       period: '-',
-      periodStart: since ?? organisation.establishedOn,
-      periodEnd: by ?? forever,
-      state: excepted ? 'EXEMPT' : by !== undefined && today > by ? 'MISSED' : 'DUE_SOON',
+      periodStart: since,
+      periodEnd: by,
+      state: excepted ? 'EXEMPT' : today > by ? 'MISSED' : 'DUE_SOON',
       required: 1,
       done: 0,
       metOn: null,
@@ -372,6 +386,7 @@ export function lookAgainOn(organisation: Circumstances, duties: readonly OwedDu
   const open = duties.filter(({ state }) => state === 'UPCOMING' || state === 'DUE_SOON')
   const days = [
     newMonth,
+    organisation.goLiveOn ?? newMonth,
     ...wordingsAhead({ on: today, at: organisation.county }),
     ...open.flatMap(({ period, periodStart, periodEnd }) => {
       if (period === '-') return periodEnd === forever ? [] : [addDays(periodEnd, 1)]

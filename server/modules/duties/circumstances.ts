@@ -1,7 +1,7 @@
 /** What the duties of organisations are computed from, loaded for many at once. */
 import { heldSegments, recordsFrom } from '#meetings'
 import { talliesOf } from '#members'
-import type { OrganisationFacts } from '#organisations'
+import { findGoLiveDay, type OrganisationFacts } from '#organisations'
 import { type Context, sql } from '#platform'
 import { type ClosedReview, closedReviews } from '#reviews'
 import { addDays, type Circumstances, committeesOf, dayOf, type OnRecord, recordsLookedAt } from '#rules'
@@ -14,17 +14,19 @@ export interface Looked {
 
 /** Adds members and what is on record to these organisations: one query for the members, one for each county's gatherings. */
 export async function lookAt(ctx: Context, organisations: readonly OrganisationFacts[], today = dayOf(ctx.now)): Promise<Looked[]> {
-  const [members, held, reviews, begun] = await Promise.all([
+  const [members, held, reviews, begun, goLiveOn] = await Promise.all([
     countMembers(ctx, organisations),
     listHeld(ctx, organisations, today),
     closedReviews(ctx, organisations, recordsLookedAt(today).from.slice(0, 4)),
     recordsFrom(ctx, organisations),
+    findGoLiveDay(ctx),
   ])
   return organisations.map((organisation) => ({
     organisation,
     circumstances: {
       ...circumstancesOf(organisation, members.get(organisation.id) ?? { full: 0, all: 0 }, today),
       recordsFrom: begun.get(organisation.id) ?? today,
+      goLiveOn,
     },
     record: withReviews(held.get(organisation.id) ?? [], reviews.get(organisation.id) ?? []),
   }))

@@ -1,7 +1,7 @@
 /** Duties follow what happens: an event says whose duties to compute again, never what they are. */
 import { followMove } from '#organisations'
 import { type Context, type Event, type Projection, Scope, sql } from '#platform'
-import { recompute, recomputeAll } from './recompute.ts'
+import { forget, recompute, recomputeAll } from './recompute.ts'
 
 const ids = (...values: unknown[]): string[] => values.filter((value): value is string => typeof value === 'string')
 
@@ -14,6 +14,14 @@ const lookOn = (ctx: Context, { path, data }: Event) =>
   ctx.query(sql`
     update duties.outlook set look_again_on = ${String(data.since)}::date where ${new Scope(path).covers(sql`path`)} and look_again_on > ${String(data.since)}::date`)
 
+const goLiveDaySet = 'organisations.goLiveDay.set'
+
+/** The storage key that an organisation gave up, because it was removed or corrected to another county. */
+function abandonedKey({ type, county, nodeId: id, data }: Event): { county: string; id: string }[] {
+  if (type === 'organisations.organisation.removed') return [{ county, id }]
+  return typeof data.oldCounty === 'string' ? [{ county: data.oldCounty, id }] : []
+}
+
 export const followRecords: Projection = {
   name: 'duties.followRecords',
   listens: [
@@ -21,12 +29,15 @@ export const followRecords: Projection = {
     'meetings.gathering.amended',
     'reviews.review.closed',
     'organisations.organisation.',
+    goLiveDaySet,
     'members.member.',
     'provisions.laidDown',
   ],
   async apply(ctx, events) {
     for (const event of events) await followMove(ctx, event, ['duties.duty', 'duties.outlook'])
-    await recompute(ctx, [...new Set(events.flatMap(touchedBy))])
+    await forget(ctx, events.flatMap(abandonedKey))
+    if (events.some(({ type }) => type === goLiveDaySet)) await recomputeAll(ctx)
+    else await recompute(ctx, [...new Set(events.flatMap(touchedBy))])
     // Last, since computing says anew when to look again, and this process may not have read yet what was laid down.
     for (const event of events.filter(({ type }) => type === 'provisions.laidDown')) await lookOn(ctx, event)
   },

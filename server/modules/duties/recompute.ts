@@ -34,6 +34,20 @@ export async function recomputeAll(ctx: Context): Promise<void> {
   }
 }
 
+/** Deletes the duties stored under these keys, and tells the counters. */
+export async function forget(ctx: Context, keys: readonly { county: string; id: string }[]): Promise<void> {
+  if (keys.length === 0) return
+  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
+  const these = sql`(county, organisation_id) in (select * from unnest(${keys.map(({ county }) => county)}::text[], ${keys.map(({ id }) => id)}::uuid[]))`
+  await ctx.query(sql`delete from duties.outlook where ${these}`)
+  const deleted = await ctx.query(sql<{ county: string; id: string; path: string; months: string[] }>`
+    with deleted as (delete from duties.duty where ${these} returning *)
+    select county, organisation_id as id, min(path) as path, array_agg(distinct to_char(period_end, 'YYYY-MM')) as months
+    from deleted where period <> '-' group by 1, 2`)
+  for (const { county, id, path, months } of deleted)
+    ctx.emit({ type: 'duties.organisation.recomputed', county, nodeId: id, path, subjectId: id, data: { months, days: [] } })
+}
+
 type Row = Omit<OwedDuty, 'sentence'> & { county: string; organisationId: string; path: string; why: OwedDuty['sentence'] }
 
 const keyOf = ({ organisationId, ruleId, period }: Pick<Row, 'organisationId' | 'ruleId' | 'period'>) =>

@@ -82,6 +82,9 @@ export const followRosters: Projection = {
     if (!(await hasIntranet(ctx))) return
     if (events.some(({ type }) => type === paired)) return sendWholeTree(ctx)
     await markDue(ctx, sql`o.id = any(${[...touchedBy(events)]}::uuid[])`)
+    const registered = events.filter(({ type }) => type === 'organisations.organisation.registered')
+    if (registered.length > 0)
+      await markDue(ctx, sql`o.path = any(${[...new Set(registered.flatMap(({ path }) => superiorPaths(path)))]}::text[])`)
     for (const { type, path, data } of events) {
       if (!/\.(created|moved|merged|split|dissolved)$/.test(type)) continue
       // Superiors count what is below them, and what is below goes where its superior goes.

@@ -3,6 +3,7 @@ import type { z } from 'zod'
 import type { sectors, Unit, unitSituations } from '#contract/organisations'
 import { spell } from '#areas'
 import { type Context, insert, sql } from '#platform'
+import type { Founding } from './founding.ts'
 import type { Kind } from './kinds.ts'
 import type { Particulars } from './particulars.ts'
 
@@ -21,6 +22,9 @@ export interface NewOrganisation {
   areaCode: string
   particulars?: Particulars
   establishedOn: string
+  /** DAY unless given. */
+  establishedPrecision?: Founding['establishedPrecision']
+  orgCode?: string | null
 }
 
 /**
@@ -31,7 +35,7 @@ export async function addOrganisations(ctx: Context, rows: readonly NewOrganisat
   await ctx.query(
     insert(
       'organisations.organisation',
-      rows.map((row) => ({ particulars: {}, ...row, ...spell(row.shortName) })),
+      rows.map((row) => ({ particulars: {}, establishedPrecision: 'DAY', ...row, ...spell(row.shortName) })),
     ),
   )
   await ctx.query(sql`

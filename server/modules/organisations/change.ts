@@ -39,7 +39,7 @@ const takesTwo: readonly Document['change']['kind'][] = ['MOVE', 'MERGE', 'SPLIT
 const endsWith: readonly Document['change']['kind'][] = ['MERGE', 'DISSOLVE']
 
 /** Only one change of the tree at a time: they are rare, and each must see what the one before did. */
-const oneAtATime = 7_164_031
+export const lockTree = (ctx: Context): Promise<unknown> => ctx.query(sql`select pg_advisory_xact_lock(7164031)`)
 
 function planOf(of: Case): Promise<Plan> {
   const { change } = of.document
@@ -147,7 +147,7 @@ export async function carryOut(
   document: Document,
   services?: Pick<Services, 'secrets'>,
 ): Promise<Recorded> {
-  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
+  await lockTree(ctx)
   const contentHash = hashOf([node.id, document])
   const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from organisations.change where id = ${changeId}`)
   const recorded = () => ctx.get(sql<Recorded>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
@@ -184,7 +184,7 @@ export async function carryOut(
  * @throws DomainError CHANGE_NOT_POSSIBLE with the reasons as its sentence
  */
 export async function decide(ctx: Context, node: Node, change: Document['change']): Promise<void> {
-  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
+  await lockTree(ctx)
   const today = dayOf(ctx.now)
   const { plan } = await prepare(ctx, node, { documentNo: '', decidedOn: today, effectiveOn: today, note: '', change })
   refuseBlocked(plan)

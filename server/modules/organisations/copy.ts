@@ -1,7 +1,7 @@
 /** An organisation as the intranet is given it: what it is today, where it stood before, its terms and its exceptions. Documents stay outside. */
 import { z } from 'zod'
 import { spell } from '#areas'
-import { organisationKinds, Seat, sectors, Unit, unitSituations } from '#contract/organisations'
+import { datePrecisions, organisationKinds, Seat, sectors, Unit, unitSituations } from '#contract/organisations'
 import { Particulars } from '#contract/particulars'
 import { AreaCode, County, Day, Id } from '#contract/words'
 import { type Context, insert, put, sql } from '#platform'
@@ -27,6 +27,8 @@ export const OrganisationCopy = z.strictObject({
   areaCode: AreaCode,
   particulars: Particulars,
   establishedOn: Day,
+  /** Absent in packages of earlier versions. */
+  establishedPrecision: z.enum(datePrecisions).optional(),
   dissolvedOn: Day.nullable(),
   children: z.int(),
   below: z.int(),
@@ -42,7 +44,7 @@ type Copy = z.output<typeof OrganisationCopy>
 export const copiesOf = (ctx: Context, ids: readonly string[]) =>
   ctx.query(sql<Copy & { id: string }>`
     select id, parent_id, path, name_full, name, short_name, org_code, kind, sector, unit_situation, units, county, area_code, particulars,
-      established_on, dissolved_on, children, below,
+      established_on, established_precision, dissolved_on, children, below,
       (select coalesce(jsonb_agg(jsonb_build_object('parentId', a.parent_id, 'path', a.path, 'nameFull', a.name_full, 'name', a.name,
         'shortName', a.short_name, 'validFrom', valid_from, 'validTo', valid_to) order by valid_from), '[]')
         from organisations.affiliation a where organisation_id = o.id) as affiliations,

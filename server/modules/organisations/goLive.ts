@@ -2,12 +2,9 @@
 import { type Context, type Node, put, sql } from '#platform'
 import { assertTopOrganisation } from './top.ts'
 
-/** SQL: the go-live day, or null. */
-export const goLiveDay = sql<string | null>`(select min(day) from organisations.go_live)`
-
 /** @returns YYYY-MM-DD, or null when the installation has never set one */
 export async function findGoLiveDay(ctx: Context): Promise<string | null> {
-  return (await ctx.get(sql<{ day: string | null }>`select ${goLiveDay} as day`)).day
+  return (await ctx.get(sql<{ day: string | null }>`select min(day) as day from organisations.go_live`)).day
 }
 
 /**

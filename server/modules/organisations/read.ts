@@ -31,7 +31,7 @@ const countsOn = (day: string) => sql`
 const asOfColumns = (
   day: string,
 ) => sql`o.id, a.name, a.short_name, o.kind, a.parent_id, o.area_code, o.county, a.path, a.name_full, o.org_code, o.sector,
-  o.unit_situation, o.units, o.particulars, o.established_on,
+  o.unit_situation, o.units, o.particulars, o.established_on, o.established_precision,
   case when o.dissolved_on <= ${day} then o.dissolved_on end as dissolved_on, o.version`
 
 type Whole = z.output<typeof Organisation>

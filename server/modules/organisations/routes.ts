@@ -2,6 +2,7 @@ import * as contract from '#contract/organisations'
 import { putParticulars } from '#contract/particulars'
 import { handle, type Handled, type Services } from '#platform'
 import * as change from './change.ts'
+import { correctBasics } from './correct.ts'
 import { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 import { correct } from './particulars.ts'
 import { get, listChildren } from './read.ts'
@@ -15,6 +16,10 @@ export function routes(services: Services): Handled[] {
     handle(contract.listChildOrganisations, async (ctx, { node, query }) => ({ items: await listChildren(ctx, node.id, query.asOf) })),
     handle(contract.searchOrganisations, (ctx, { query }) => search(ctx, ctx.scope, query)),
     handle(putParticulars, (ctx, { node, body }) => correct(ctx, node, body)),
+    handle(contract.putBasics, (ctx, { node, body }) => {
+      ctx.after(() => services.forget())
+      return correctBasics(ctx, node, body)
+    }),
     handle(contract.previewChange, (ctx, { node, body }) => change.preview(ctx, node, body)),
     handle(contract.putChange, async (ctx, { node, params, body }) => {
       const record = await change.put(ctx, services, node, params.changeId, body)

@@ -1,9 +1,12 @@
 /** Changes of the tree: founding, moving and dissolving an organisation. */
 import { type Context, type Sentence, sql } from '#platform'
 import { cite } from '#rules'
+import { areaNames } from '#areas'
 import { addOrganisations } from './add.ts'
 import { countAbove, end, latestBeginning, moveSubtree, standsSince } from './affiliations.ts'
+import { findAreaProblem } from './area.ts'
 import { countMembers, countMembersWithin } from './counts.ts'
+import { toFounding } from './founding.ts'
 import { misplaced } from './kinds.ts'
 import { known } from './particulars.ts'
 import { pathUnder } from './paths.ts'
@@ -17,13 +20,32 @@ export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>
     zh: `${superior.shortName}之下成立${change.shortName}，自${document.effectiveOn}起。`,
     en: `${change.shortName} is founded under ${superior.shortName} from ${document.effectiveOn}.`,
   }
+  const isGroup = change.organisationKind === 'GROUP'
+  const areaCode = (isGroup ? undefined : change.areaCode) ?? superior.areaCode
+  const hasOwnArea = areaCode !== superior.areaCode
+  const areaName = hasOwnArea ? (await areaNames(ctx, [areaCode])).get(areaCode) : undefined
+  // The members of a group are stored with those of its branch.
+  const county = isGroup ? superior.county : areaCode.slice(0, 6)
+  const isNew = change.establishedOn === undefined
+  const founding = toFounding(change.establishedOn === undefined ? document.effectiveOn : change.establishedOn)
+  const registered = {
+    zh: `在${superior.shortName}之下补录${change.shortName}，成立日期：${change.establishedOn ?? '不详'}。`,
+    en: `${change.shortName} is entered under ${superior.shortName}; founded: ${change.establishedOn ?? 'unknown'}.`,
+  }
   return {
-    effects: [affected],
+    effects: present(
+      isNew ? affected : registered,
+      areaName !== undefined && { zh: `所在行政区划：${areaName}。`, en: `Its area is ${areaName}.` },
+    ),
     blockers: present(
       superior.dissolvedOn !== null && endedAlready(superior.shortName),
       misplaced(change.organisationKind, superior.kind),
       change.organisationKind === 'FLOATING_ORG' && !approvesFloating(ctx) && needsCounty(),
-      beforeSuperior(document.effectiveOn, superior),
+      hasOwnArea && (await findAreaProblem(ctx, areaCode)),
+      founding.establishedOn > document.effectiveOn && {
+        zh: '成立日期晚于生效日期，请核对。',
+        en: 'The founding date is after the effective date; check the dates.',
+      },
       await sameNameBeside(ctx, superior.id, change.newId, change.shortName),
     ),
     otherId: change.newId,
@@ -41,15 +63,15 @@ export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>
           path,
           unitSituation: units.length > 1 ? 'JOINT' : units.length === 1 ? 'LEGAL_UNIT' : 'SAME_AS_SUPERIOR',
           parentId: superior.id,
-          county: superior.county,
-          areaCode: superior.areaCode,
-          establishedOn: document.effectiveOn,
+          county,
+          areaCode,
+          ...founding,
         },
       ])
       await countAbove(ctx, path, 1, 1)
       const { effectiveOn } = document
-      const made = { id: newId, county: superior.county, path }
-      tell(ctx, 'created', made, { newPath: path, parentId: superior.id, kind, sector, effectiveOn })
+      const made = { id: newId, county, path }
+      tell(ctx, isNew ? 'created' : 'registered', made, { newPath: path, parentId: superior.id, kind, sector, effectiveOn })
     },
   }
 }

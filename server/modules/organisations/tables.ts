@@ -1,4 +1,4 @@
-import { changeKinds, organisationKinds, sectors, unitSituations } from '#contract/organisations'
+import { changeKinds, datePrecisions, organisationKinds, sectors, unitSituations } from '#contract/organisations'
 import type { Placement } from '#platform'
 
 export const tables: Placement[] = [
@@ -6,7 +6,7 @@ export const tables: Placement[] = [
     table: 'organisations.organisation',
     master: 'extranet',
     placement: 'reference',
-    values: { kind: organisationKinds, sector: sectors, unit_situation: unitSituations },
+    values: { kind: organisationKinds, sector: sectors, unit_situation: unitSituations, established_precision: datePrecisions },
     open: 'the office contact of an organisation, not of a person',
   },
   { table: 'organisations.affiliation', master: 'extranet', placement: 'reference', open: 'no persons' },

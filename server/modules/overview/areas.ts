@@ -29,7 +29,7 @@ async function readAreas(ctx: Context, code: string, parents: readonly string[])
     with party as materialized (
       select distinct on (area_code) area_code, id, county from (
         select * from organisations.organisation where kind = 'LOCAL_COMMITTEE' and dissolved_on is null and area_code like '%000000'
-        union all select * from organisations.organisation o where county = ${code.slice(0, 6)} and ${leadsPlace}
+        union all select * from organisations.organisation o where area_code ~>=~ ${code.slice(0, 6)} and area_code ~<=~ ${`${code.slice(0, 6)}999999`} and ${leadsPlace}
           and (area_code like '%000' or starts_with(area_code, ${code.slice(0, 9)}))) o
       order by area_code, below desc, path)
     select a.code, a.short_name as name, a.parent_code, (select json_build_object('id', id, 'county', county) from party where area_code = a.code) as party

@@ -5,7 +5,7 @@ import { countHandled, figuresOf, isDepartment, isNamedBy } from '#cases'
 import type { ReturnsOf } from '#contract/operation'
 import type { countCases, Governance, SystemFigures } from '#contract/overview'
 import { isAgency } from '#contract/roles'
-import { superiorsOf, trailOf } from '#organisations'
+import { locate, superiorsOf, trailOf } from '#organisations'
 import { type Context, type Node, standingOf } from '#platform'
 import { countSeen, isCentre, reportFiguresOf } from '#reports'
 import { dayOf } from '#rules'
@@ -37,10 +37,11 @@ const listsReports = async (ctx: Context, node: Node) => !node.county.endsWith('
 
 /** Centres, governments and local committees have the reports of their area; every other office those of its own list. */
 export async function casesOf(ctx: Context, node: Node): Promise<ReturnsOf<typeof countCases>> {
-  const government = officeOf(`${node.county}000000`)
+  const located = await locate(ctx, node)
+  const government = officeOf(`${located.county}000000`)
   const hasArea = node.kind === 'LOCAL_COMMITTEE' || (await isCentre(ctx, node))
   const numbersOf = await readNumbers(ctx, node, hasArea ? [government] : [])
-  const figures = reportFiguresOf(hasArea ? numbersOf(government) : await countSeen(ctx, node))
+  const figures = reportFiguresOf(hasArea ? numbersOf(government) : await countSeen(ctx, located))
   return {
     systems: figuresOf([numbersOf(node)]).filter(
       (system) => isAny(system.figures) || system.kinds.some(({ code }) => isNamedBy(node, code)),

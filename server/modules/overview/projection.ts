@@ -5,7 +5,7 @@ import { addDays, addMonths, dayOf } from '#rules'
 import { recordHappenings, respread } from './happenings.ts'
 import { isOfCase, placesOfCases } from './places.ts'
 import { firstDayKept, rollupsName } from './records.ts'
-import { type Added, fill, replaceBelow, settle, type Touched } from './rollups.ts'
+import { type Added, fill, followRekeyed, forgetRemoved, replaceBelow, settle, type Touched } from './rollups.ts'
 
 const id = (value: unknown): string[] => (typeof value === 'string' ? [value] : [])
 
@@ -91,6 +91,14 @@ export const rollups: Projection = {
     'ratings.',
   ],
   async apply(ctx, events) {
+    await followRekeyed(
+      ctx,
+      events.flatMap(({ nodeId, path, data }) => id(data.oldCounty).map((oldCounty) => ({ id: nodeId, path, oldCounty }))),
+    )
+    await forgetRemoved(
+      ctx,
+      events.flatMap(({ type, nodeId }) => (type === 'organisations.organisation.removed' ? [nodeId] : [])),
+    )
     for (const event of events) if (places.has(event.type)) await respread(ctx, await replaceBelow(ctx, event.nodeId))
     await settle(ctx, await touchedBy(ctx, events), signInsIn(ctx, events))
     await recordHappenings(ctx, events)

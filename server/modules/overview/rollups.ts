@@ -10,7 +10,7 @@
  *
  * Only one writer at a time: the projection's cursor is locked for the whole step, and the reconciliation takes the same lock.
  */
-import { everBelow } from '#organisations'
+import { everBelow, superiorPaths } from '#organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
 import { placesOf } from './places.ts'
 import { type Numbers, recorded, type Span } from './records.ts'
@@ -163,6 +163,33 @@ export async function replace(ctx: Context, among: RawBuilder<unknown>): Promise
     insert into overview.place (county, organisation_id, since, until, adds_to, adds_to_counties)
     select county, organisation_id, since, until, adds_to, adds_to_counties from ${fresh}`)
   return ids
+}
+
+/** Takes organisations that were deleted out of their superiors' sums, and deletes all that is kept about them. */
+export async function forgetRemoved(ctx: Context, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+  const removed = sql`(select unnest(${ids}::uuid[]))`
+  await ctx.query(
+    addToRollup(sql`
+      select a.county, a.id, o.period, o.measure, -sum(o.value)::int
+      from overview.place p join ${own} o on o.county = p.county and o.organisation_id = p.organisation_id and ${holds(sql`o.period`)}
+      ${superiors}
+      where p.organisation_id in ${removed} group by 1, 2, 3, 4`),
+  )
+  for (const table of ['overview.own', 'overview.rollup', 'overview.place'])
+    await ctx.query(sql`delete from ${sql.table(table)} where organisation_id in ${removed}`)
+}
+
+/** Moves the numbers of organisations whose storage key changed. Their own numbers are counted again when they are next settled. */
+export async function followRekeyed(ctx: Context, rekeyed: readonly { id: string; path: string; oldCounty: string }[]): Promise<void> {
+  if (rekeyed.length === 0) return
+  const paths = new Set(rekeyed.map(({ path }) => path))
+  for (const { id, path } of rekeyed) if (!superiorPaths(path).some((above) => paths.has(above))) await replaceBelow(ctx, id)
+  // A key that has a place again was corrected back in the meantime.
+  await ctx.query(sql`
+    delete from overview.own o using unnest(${rekeyed.map(({ oldCounty }) => oldCounty)}::text[], ${rekeyed.map(({ id }) => id)}::uuid[]) as k(county, id)
+    where (o.county, o.organisation_id) = (k.county, k.id)
+      and not exists (select from overview.place p where (p.county, p.organisation_id) = (k.county, k.id))`)
 }
 
 /**

@@ -1,0 +1,32 @@
+/** The area 所在行政区划 of an organisation, and who may choose it. */
+import { type Context, type Node, type Sentence, sql } from '#platform'
+
+/**
+ * Says why the caller may not give this area to an organisation. An area opens its reports to the organisation that leads it,
+ * so a caller can only choose inside the area of their own organisation.
+ * @param anywhere skips that limit, for the top organisation's own area
+ */
+export async function findAreaProblem(ctx: Context, code: string, anywhere = false): Promise<Sentence | undefined> {
+  const area = await ctx.find(sql<{ name: string; isInside: boolean }>`
+    select a.short_name as name, exists (
+      select from organisations.organisation o where o.id = ${ctx.post.node.id} and o.area_code = any(a.above || a.code)) as is_inside
+    from areas.area a where a.code = ${code}`)
+  if (area === undefined)
+    return { zh: `没有代码为${code}的行政区划，请从列表中选择。`, en: `There is no area ${code}; choose one from the list.` }
+  if (area.isInside || anywhere) return undefined
+  return {
+    zh: `${area.name}不在${ctx.post.node.name}所在的行政区划内，请重新选择，或请上级党组织办理。`,
+    en: `${area.name} is outside the area of ${ctx.post.node.name}. Choose another, or ask a superior organisation.`,
+  }
+}
+
+/**
+ * The node with the county in which it lies, for looking up what belongs to a place, such as reports and government offices.
+ * `node.county` is a storage key, and differs after an organisation with records was corrected to another county. Agencies are returned as they are.
+ */
+export async function locate<Place extends Pick<Node, 'id' | 'county'>>(ctx: Context, node: Place): Promise<Place> {
+  const found = await ctx.find(
+    sql<{ county: string }>`select left(area_code, 6) as county from organisations.organisation where id = ${node.id}`,
+  )
+  return { ...node, ...found }
+}

@@ -1,0 +1,83 @@
+/** A community of 楚雄市 under any kind of top organisation, built through the API. */
+import { randomUUID } from 'node:crypto'
+import { expect } from 'vitest'
+import { listReports } from '#contract/dispatch'
+import type { BodyOf } from '#contract/operation'
+import { getOrganisation, putBasics, putChange } from '#contract/organisations'
+import { getGovernance } from '#contract/overview'
+import { listShown } from '#contract/shown'
+import { type OpenTestHouse, openTestHouse, type Person } from '#house'
+import { findNode, type Kind } from '#organisations'
+import type { Node } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { deskAt, deskOf, fillOffices } from './offices.ts'
+import { city, community, report, township } from './reporting.ts'
+
+type Creation = Extract<BodyOf<typeof putChange>['change'], { kind: 'CREATE' }>
+
+export interface Installation {
+  app: OpenTestHouse
+  top: Node
+  /** The organisation department of the top organisation. */
+  department: Person
+}
+
+export async function openInstallation(kind: Kind, county: string): Promise<Installation> {
+  const app = await openTestHouse([{ name: '最上级', kind, above: null, county }])
+  await fillOffices(app)
+  return { app, top: app.node('最上级'), department: await app.signIn('ORG_DEPARTMENT', '最上级') }
+}
+
+export async function getNode({ app }: Installation, id: string): Promise<Node> {
+  const node = await app.inside((ctx) => findNode(ctx, id))
+  if (node === undefined) throw new Error(`no organisation ${id}`)
+  return node
+}
+
+export const readOrganisation = ({ department }: Installation, organisationId: string) =>
+  department.call(getOrganisation, { params: { organisationId }, query: {} })
+
+/** The arguments of `putChange` that found a community committee today, unless `more` says otherwise. */
+export function creation(parentId: string, name: string, more: Partial<Creation> = {}) {
+  const today = dayOf(new Date())
+  const usual = { organisationKind: 'GRASSROOTS_COMMITTEE', sector: 'COMMUNITY' } as const
+  const change = { kind: 'CREATE' as const, newId: randomUUID() as string, parentId, name, shortName: name, ...usual, ...more }
+  return {
+    params: { organisationId: parentId, changeId: randomUUID() },
+    body: { documentNo: '1号', decidedOn: today, effectiveOn: today, change },
+  }
+}
+
+/** @returns the id of the new organisation */
+export async function found({ department }: Installation, ...args: Parameters<typeof creation>): Promise<string> {
+  const request = creation(...args)
+  await department.call(putChange, request)
+  return request.body.change.newId
+}
+
+export async function correct(installation: Installation, organisationId: string, body: Partial<BodyOf<typeof putBasics>>) {
+  const { version } = await readOrganisation(installation, organisationId)
+  return installation.department.call(putBasics, { params: { organisationId }, body: { ...body, version } })
+}
+
+/** Asserts that the committee starts a project and sees a report of its community, and that the overview counts both for the place. */
+export async function expectLeadsCommunity(installation: Installation, townshipId: string, communityId: string): Promise<void> {
+  const { app, department } = installation
+  const desk = deskOf(await app.signIn('COMMITTEE_ADMIN', await getNode(installation, communityId)), communityId)
+  await desk.open('project', { what: '楼道灯不亮', kind: 'REPAIR', day: addDays(dayOf(new Date()), 9), time: 'WEEKEND' })
+  await desk.open('topic', { what: '车位怎么分', why: '不够用' })
+  expect((await app.stranger.call(listShown, { query: { area: community } })).items.map(({ name }) => name)).toContain('车位怎么分')
+  const centre = await deskAt(app, '起晓燕', city, 'ANY')
+  const { id } = await report(app.stranger)
+  await centre.take(id, 'dispatch', { category: 'E0102', ownership: 'PUBLIC' })
+  expect((await desk.person.call(listReports, { params: { organisationId: communityId }, query: { view: 'all' } })).items).toMatchObject([
+    { id },
+  ])
+  await app.catchUp()
+  const governance = await department.call(getGovernance, { params: { organisationId: townshipId } })
+  expect(governance).toMatchObject({ area: { code: township }, below: [{ organisationId: communityId, area: { code: community } }] })
+  const head = await deskAt(app, '镇长', township, undefined, 'AGENCY_HEAD')
+  const ofGovernment = await head.person.call(getGovernance, { params: { organisationId: head.organisationId } })
+  expect(governance.below[0]?.systems).not.toEqual({})
+  expect(ofGovernment.below.find(({ area }) => area?.code === community)?.systems).toEqual(governance.below[0]?.systems)
+}
