@@ -1,0 +1,113 @@
+/** Finds areas by the names that offices write, alone or at the start of an organisation's name. */
+import { type Context, sql } from '#platform'
+import { isKindOnly, nameKey } from './organisationsNames.ts'
+
+interface Area {
+  code: string
+  name: string
+  shortName: string
+  /** Codes from the province down to this area. */
+  line: string[]
+}
+
+const isVillage = ({ code }: Area) => !code.endsWith('000')
+
+export class AreaIndex {
+  readonly #byCode: Map<string, Area>
+  readonly #byName = new Map<string, Area[]>()
+  /** The area of the importer's organisation. Only areas inside it can be chosen. */
+  readonly root: string
+
+  constructor(root: string, areas: readonly Area[]) {
+    this.root = root
+    this.#byCode = new Map(areas.map((area) => [area.code, area]))
+    for (const area of areas)
+      for (const name of new Set([area.name, area.shortName, area.name.replace(/办事处$/, '')]))
+        this.#byName.set(name, [...(this.#byName.get(name) ?? []), area])
+  }
+
+  /** Loads the area of the caller's organisation, with the areas above and inside it. */
+  static async load(ctx: Context): Promise<AreaIndex> {
+    const { root } = await ctx.get(
+      sql<{ root: string }>`select area_code as root from organisations.organisation where id = ${ctx.post.node.id}`,
+    )
+    const areas = await ctx.query(sql<Area>`
+      select code, name, short_name, above || code as line from areas.area
+      where ${root} = any(above) or code in (select unnest(above || code) from areas.area where code = ${root})`)
+    return new AreaIndex(root, areas)
+  }
+
+  contains(outer: string, inner: string): boolean {
+    return outer === inner || this.#byCode.get(inner)?.line.includes(outer) === true
+  }
+
+  /** 金平县/金水河镇/隔界村: the last three levels, in a form that `find` reads back. */
+  describe(code: string): string {
+    const line = this.#byCode.get(code)?.line.slice(-3) ?? [code]
+    return line.map((each) => this.#byCode.get(each)?.shortName ?? each).join('/')
+  }
+
+  /** The longest area name at the start of the text, with the accepted areas of that name. */
+  #readFirst(text: string, accepts: (area: Area) => boolean): { areas: Area[]; rest: string } | undefined {
+    for (let length = Math.min(text.length, 24); length >= 2; length -= 1) {
+      const areas = this.#byName.get(text.slice(0, length))?.filter(accepts) ?? []
+      if (areas.length > 0) return { areas, rest: text.slice(length) }
+    }
+    return undefined
+  }
+
+  /** Reads area names from the start of the text, each inside the one before. @returns the areas inside `within` that the last may mean */
+  readLeading(text: string, within: string): { codes: string[]; rest: string } {
+    let found: { areas: Area[]; rest: string } = { areas: [], rest: text }
+    for (;;) {
+      const above = found.areas
+      const next = this.#readFirst(
+        found.rest,
+        ({ code }) =>
+          (this.contains(within, code) || this.contains(code, within)) &&
+          (above.length === 0 || above.some((outer) => outer.code !== code && this.contains(outer.code, code))),
+      )
+      if (next === undefined)
+        return { codes: above.map(({ code }) => code).filter((code) => this.contains(within, code)), rest: found.rest }
+      found = next
+    }
+  }
+
+  /** The areas that a cell may mean: those inside `preferred`, or else those inside the root. @param cell a code, a name or a path */
+  find(cell: string, preferred: string): string[] {
+    if (/^(\d{6}|\d{9}|\d{12})$/.test(cell)) return [cell.padEnd(12, '0')].filter((code) => this.contains(this.root, code))
+    const text = cell.replaceAll(/[/\\>›,、-]/g, '')
+    for (const within of [preferred, this.root]) {
+      const { codes, rest } = this.readLeading(text, within)
+      if (codes.length > 0 && /^(委会|民委员会|居委会|居民委员会)?$/.test(rest))
+        return codes.filter((code) => this.contains(this.root, code))
+    }
+    return []
+  }
+
+  /**
+   * Splits a name into the places that it starts with, down to a township, and the rest.
+   * The last place stays in the rest when only the word for a kind would remain: 金平县金水河镇党委 gives 金平县 and 金水河镇党委.
+   */
+  splitPlaces(name: string): { places: string[]; rest: string } {
+    const places: string[] = []
+    for (let rest = name; ;) {
+      const next = this.#readFirst(rest, (area) => !isVillage(area))
+      const place = next?.areas[0]?.shortName
+      if (next === undefined || place === undefined) return { places, rest }
+      if (isKindOnly(next.rest) || /^[委直]/.test(next.rest)) return { places, rest: `${place}${next.rest}` }
+      places.push(place)
+      rest = next.rest
+    }
+  }
+
+  /** `splitPlaces` of the name's key. */
+  splitKey(name: string): { places: string[]; rest: string } {
+    return this.splitPlaces(nameKey(name))
+  }
+
+  /** The everyday names of an area and of those above it. */
+  namesAround(code: string): string[] {
+    return (this.#byCode.get(code)?.line ?? []).flatMap((each) => this.#byCode.get(each)?.shortName ?? [])
+  }
+}
