@@ -4,6 +4,8 @@ import { particularFields, particulars } from '#contract/particulars'
 import { isCreditCode } from '#rules'
 import { useT } from '../../shared/i18n.ts'
 import { Asked } from '../field/Form.tsx'
+import { AreaField } from '../floating/AreaField.tsx'
+import '../organisation/words.ts'
 import { type KindFieldsProps, shortNameOf } from './document.ts'
 
 /** Full and short name. */
@@ -43,6 +45,28 @@ export function NewFields({ typed, change, wrong }: KindFieldsProps) {
             type: 'one of',
             label: t('console.organisation.sector'),
             options: sectors,
+          },
+          areaCode: typed.organisationKind !== 'GROUP' && {
+            type: 'own',
+            label: t('basics.areaOptional'),
+            hint: t('basics.areaHint'),
+            wide: true,
+            field: (
+              <AreaField
+                onlyHere
+                code={typed.areaCode ?? null}
+                placeholder={t('basics.areaDefault')}
+                onArea={(area) => change({ areaCode: area?.code ?? null })}
+              />
+            ),
+          },
+          existsAlready: { type: 'yes/no', label: t('basics.existing') },
+          establishedOn: typed.existsAlready === true && {
+            type: 'text',
+            label: t('basics.founded'),
+            hint: t('basics.foundedHint'),
+            longest: 12,
+            wide: true,
           },
           contactName: { type: 'text', label: t(particulars.words.contactName), longest: particularFields.contactName.longest },
           contactPhone: { type: 'text', label: t(particulars.words.contactPhone), longest: particularFields.contactPhone.longest },

@@ -3,7 +3,7 @@ import type { changeKinds, putChange, Term, Unit } from '#contract/organisations
 import type { Input } from '../../shared/client.ts'
 import { newId } from '../../shared/device.ts'
 import type { Person } from '../field/PersonField.tsx'
-import type { Organisation } from '../organisation/organisation.ts'
+import { type Organisation, readFounding } from '../organisation/organisation.ts'
 
 export type ChangeKind = (typeof changeKinds)[number]
 export type Document = Input<typeof putChange>['body']
@@ -22,6 +22,10 @@ export interface Typed {
   organisationKind: Organisation['kind']
   sector: Organisation['sector']
   units: z.output<typeof Unit>[]
+  /** Null for the superior's area. These three are absent in drafts of earlier versions. */
+  areaCode?: string | null
+  existsAlready?: boolean
+  establishedOn?: string
   contactName: string
   contactPhone: string
   otherId: string | null
@@ -78,8 +82,24 @@ function changeOf(typed: Typed, organisationId: string): Document['change'] | nu
   switch (kind) {
     case 'CREATE': {
       const { newId: id, organisationKind, sector, units, contactName, contactPhone } = typed
+      const optional = {
+        ...(typeof typed.areaCode === 'string' ? { areaCode: typed.areaCode } : {}),
+        ...(typed.existsAlready === true ? { establishedOn: readFounding(typed.establishedOn ?? '') } : {}),
+      }
       return named
-        ? { kind, newId: id, parentId: organisationId, name, shortName, organisationKind, sector, units, contactName, contactPhone }
+        ? {
+            kind,
+            newId: id,
+            parentId: organisationId,
+            name,
+            shortName,
+            organisationKind,
+            sector,
+            units,
+            contactName,
+            contactPhone,
+            ...optional,
+          }
         : null
     }
     case 'RENAME':

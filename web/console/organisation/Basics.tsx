@@ -1,9 +1,18 @@
+import { Button, Space } from 'antd'
+import { useState } from 'react'
+import { getArea } from '#contract/areas'
 import { organisationKinds, sectors, unitSituations } from '#contract/organisations'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
+import { useOperation } from '../../shared/query.ts'
+import { useSession } from '../../shared/session.tsx'
+import { useMay } from '../frame/may.ts'
+import { ImportButton } from '../imports/ImportButton.tsx'
 import { Facts } from '../list/Facts.tsx'
-import type { Organisation } from './organisation.ts'
+import { BasicsForm } from './BasicsForm.tsx'
+import { foundingText, isBranch, type Organisation } from './organisation.ts'
 import { Particulars } from './Particulars.tsx'
+import './words.ts'
 
 interface BasicsProps {
   organisation: Organisation
@@ -14,6 +23,14 @@ interface BasicsProps {
 export function Basics({ organisation, isToday }: BasicsProps) {
   const t = useT()
   const language = useLanguage()
+  const may = useMay()
+  const isOutside = useSession().me.zone !== 'intranet'
+  const [correctingId, setCorrectingId] = useState<string | null>(null)
+  const area = useOperation(getArea, { params: { code: organisation.areaCode } }, { enabled: isOutside }).data
+  const areaName = area && [...area.trail.slice(-2).map(({ name }) => name), area.shortName].join(' › ')
+  const founded = organisation.establishedPrecision === 'DAY' ? showDay(organisation.establishedOn, language) : foundingText(organisation)
+  const mayCorrect =
+    isOutside && isToday && organisation.dissolvedOn === null && organisation.kind !== 'GROUP' && may('change:organisation')
   return (
     <section aria-labelledby="basics">
       <h2 id="basics">{t('console.organisation.basics')}</h2>
@@ -29,11 +46,21 @@ export function Basics({ organisation, isToday }: BasicsProps) {
           ],
           [t('console.organisation.sector'), t(sectors.words[organisation.sector])],
           [t('console.organisation.situation'), t(unitSituations.words[organisation.unitSituation])],
+          areaName !== undefined && [t('basics.area'), areaName],
           [t('console.organisation.areaCode'), organisation.areaCode],
-          [t('console.organisation.establishedOn'), showDay(organisation.establishedOn, language)],
+          [t('console.organisation.establishedOn'), founded || t('basics.unknown')],
           organisation.dissolvedOn !== null && [t('console.organisation.dissolvedOn'), showDay(organisation.dissolvedOn, language)],
         ]}
       />
+      {mayCorrect &&
+        (correctingId === organisation.id ? (
+          <BasicsForm organisation={organisation} onClose={() => setCorrectingId(null)} />
+        ) : (
+          <Space wrap>
+            <Button onClick={() => setCorrectingId(organisation.id)}>{t('basics.correct')}</Button>
+            {!isBranch(organisation) && <ImportButton kind="organisations" organisationId={organisation.id} />}
+          </Space>
+        ))}
       <Particulars key={organisation.id} organisation={organisation} isToday={isToday} />
       <h2>{t('console.organisation.units', { count: organisation.units.length })}</h2>
       {organisation.units.length === 0 ? (

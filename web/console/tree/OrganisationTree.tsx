@@ -1,3 +1,4 @@
+import { Empty } from 'antd'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { getOrganisation } from '#contract/organisations'
@@ -7,6 +8,8 @@ import { SearchField } from '../field/SearchField.tsx'
 import { Answer } from '../frame/Answer.tsx'
 import { pathTo } from '../frame/address.ts'
 import { pageAt } from '../frame/areas.ts'
+import { ImportButton, useMayImport } from '../imports/ImportButton.tsx'
+import '../organisation/words.ts'
 import { Found } from './Found.tsx'
 import { moveIn, pointIn } from './keys.ts'
 import { TreeItem } from './TreeItem.tsx'
@@ -14,6 +17,7 @@ import { TreeItem } from './TreeItem.tsx'
 /** The organisations below one's post, read level by level; the selected one stands in the address and is always in sight. */
 export function OrganisationTree({ rootId, selectedId }: { rootId: string; selectedId: string }) {
   const t = useT()
+  const mayImport = useMayImport()
   const [q, setQ] = useState('')
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set([rootId]))
   const [path, go] = useLocation()
@@ -62,6 +66,11 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
             </ul>
           )}
         </Answer>
+      )}
+      {root.data?.children === 0 && mayImport('organisations', rootId) && (
+        <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={t('basics.empty')}>
+          <ImportButton kind="organisations" organisationId={rootId} />
+        </Empty>
       )}
     </>
   )
