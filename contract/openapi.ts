@@ -54,6 +54,11 @@ const tags: JsonObject[] = [
   { name: 'statistics', description: '党内统计和名册核对 / Annual statistics, and the roster beside the national one' },
   { name: 'exchange', description: '内外网交换 / The exchange between the two zones' },
   { name: 'audit', description: '审计和审计见证 / The audit and its witness' },
+  { name: 'holidays', description: '节假日 / Holidays' },
+  { name: 'sms', description: '短信 / SMS' },
+  { name: 'activation', description: '激活码 / Activation codes' },
+  { name: 'imports', description: '数据导入 / Imports' },
+  { name: 'setup', description: '初始化 / Set-up' },
 ]
 
 /** Codes any call may get, by what the operation asks for. */

@@ -5,10 +5,8 @@
 import { readFile, stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { importKinds } from '#contract/imports'
+import { checkFile, definitions, type FileCheck, limitExceeded, limits } from '#imports'
 import { DomainError } from '#platform'
-import { definitions } from './modules/imports/kinds/index.ts'
-import { checkFile, type FileCheck } from './modules/imports/spreadsheet/check.ts'
-import { limitExceeded, limits } from './modules/imports/spreadsheet/workbook.ts'
 
 const [kindName, file, variant = null] = process.argv.slice(2)
 const kind = importKinds.find((name) => name === kindName)

@@ -23,7 +23,7 @@ export interface MigrationFolder {
 }
 
 interface Migration {
-  /** Module and file name, such as `meetings/014_theory_study.sql`. */
+  /** Module and file name, such as `platform/002_channels.sql`. */
   name: string
   text: string
   sha256: string

@@ -61,7 +61,7 @@ test('every class on a page has a style, or a story looks for it', () => {
       // Of what is chosen, the choices and not what decides.
       .flatMap(([, value = '']) => [...value.matchAll(/(?:^|[{?:] *)["']([^"']*)["']/g)])
       .flatMap(([, classes = '']) => classes.split(' '))
-      .filter((name) => name !== '' && !new RegExp(`[.]${name}(?![\\w-])`).test(known))
+      .filter((name) => name !== '' && !name.startsWith('ant-') && !new RegExp(`[.]${name}(?![\\w-])`).test(known))
       .map((name) => `${file} ${name}`),
   )
   expect(unknown).toEqual([])

@@ -1,5 +1,6 @@
 /** What is chosen in the procedures of a community (`among: { found }`): communities, units that can be called, and resources that fit a need. */
 import { agencyId, placeName, placesWithin } from '#agencies'
+import { locate } from '#organisations'
 import { type Context, type Node, type RawBuilder, sql, wrong } from '#platform'
 import type { Found } from '#procedures'
 import { procedures } from '#procedures/definitions'
@@ -51,7 +52,7 @@ const communities: Finder = (ctx, search) => {
 /** Units whose agreement holds here or below, then the departments of the county. Nobody calls the discipline inspection. */
 const units: Finder = async (ctx, search) => {
   if (search.from === undefined) return []
-  const county = `${search.from.county}000000`
+  const county = `${(await locate(ctx, search.from)).county}000000`
   const rows = await ctx.query(sql<Offered & { agreed: boolean }>`
     select u.id as "entryId", ${placeName(sql`u.id`)} as name, u.id as organisation_id, '' as "organisationName", bool_or(u.agreed) as agreed from (
       select organisation_id as id, true as agreed from cases.case

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { openMyCase } from '#contract/cases'
 import type { BodyOf } from '#contract/operation'
+import { locate } from '#organisations'
 import { type Context, DomainError, type Node, type Services, sql, wrong, inTurn } from '#platform'
 import { assertServed, findPlaces, findServedArea } from '#agencies'
 import { memberOf, rosterOf } from '#members'
@@ -222,7 +223,9 @@ async function begin(
   const answers = latest(defined, past)
   const [[, about] = []] = chosenIn(answers)
   const [chosen] = belongsTo(defined) === 'chosen' && about !== undefined ? await findPlaces(ctx, [about.organisationId]) : []
-  const own = organisation ?? chosen
+  const owner = organisation ?? chosen
+  // A community's cases are found by their place; other cases are stored with the organisation's members.
+  const own = owner !== undefined && defined.local === true ? await locate(ctx, owner) : owner
   const areaCode = own === undefined ? place : `${own.county}000000`
   if (areaCode === undefined) throw wrong('INVALID', 'body.areaCode', '请选择住在哪个乡镇、哪个村。', 'Choose the township or village.')
   const county = areaCode.slice(0, 6)

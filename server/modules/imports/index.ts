@@ -6,6 +6,8 @@ import { seed } from './seed.ts'
 import { tables } from './tables.ts'
 import { tasks } from './tasks.ts'
 
-export { limits } from './spreadsheet/workbook.ts'
+export { definitions } from './kinds/index.ts'
+export { checkFile, type FileCheck } from './spreadsheet/check.ts'
+export { limitExceeded, limits } from './spreadsheet/workbook.ts'
 
 export const imports: Module = { name: 'imports', tables, handlers: routes, jobs, tasks, seed }

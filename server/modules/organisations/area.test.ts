@@ -27,6 +27,18 @@ test.each([
   await expectLeadsCommunity(installation, townshipId, communityId)
 })
 
+test('a community committee with records leads its community after a correction to another county', async () => {
+  const installation = await openInstallation('LOCAL_COMMITTEE', '530000')
+  onTestFinished(() => installation.app.close())
+  const townshipId = await found(installation, installation.top.id, '镇党委', { sector: 'GOV' })
+  const communityId = await found(installation, townshipId, '社区党支部', { organisationKind: 'BRANCH' })
+  await installation.app.addMembers(await getNode(installation, communityId), 3)
+  await correct(installation, townshipId, { areaCode: township })
+  await correct(installation, communityId, { areaCode: community })
+  expect(await readOrganisation(installation, communityId)).toMatchObject({ areaCode: community, county: '530000' })
+  await expectLeadsCommunity(installation, townshipId, communityId)
+})
+
 describe('under a prefecture committee whose subordinates copied its area', () => {
   let installation: Installation
   let countyId: string, townshipId: string, communityId: string, emptyId: string, staffedId: string, otherId: string

@@ -22,7 +22,7 @@ export async function judge(ctx: Context, area: string, words: string, signed = 
   const people = await ctx.query(sql<{ name: string; readsAll: boolean }>`
     select a.name, n.reads_all from (
       select id, starts_with(${centre?.path ?? ''}, path) as reads_all from agencies.agency where area_code = any(${places}::text[])
-      union all select id, false from organisations.organisation o where county = ${area.slice(0, 6)} and area_code = any(${places.slice(0, 2)}::text[]) and ${leadsPlace}
+      union all select id, false from organisations.organisation o where area_code = any(${places.slice(0, 2)}::text[]) and ${leadsPlace}
     ) n join platform.post p on p.node_id = n.id and p.role <> 'MEMBER' and ${isHeld} join platform.account a on a.id = p.account_id`)
   const mentioned = people.filter(({ name }) => name !== signed && namesAnybody({ words }, name))
   // Names of two characters are often ordinary words.

@@ -132,7 +132,7 @@ export const readsAt = ({ post }: Context, { id }: Pick<Node, 'id'>): boolean =>
 export const findCommittee = (ctx: Context, area: string): Promise<Pick<Office, 'id' | 'name'> | undefined> =>
   ctx.find(sql<Pick<Office, 'id' | 'name'>>`
     select id, short_name as name from organisations.organisation o
-    where county = ${area.slice(0, 6)} and area_code = ${area} and ${leadsPlace} order by below desc, path limit 1`)
+    where area_code = ${area} and ${leadsPlace} order by below desc, path limit 1`)
 
 /** Who leads a joint assignment: the township's party committee; where none is on record, the county's government. */
 export async function leaderOf(ctx: Context, area: string): Promise<Chosen | undefined> {

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto'
 import * as office from '#contract/dispatch'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/reports'
+import { locate } from '#organisations'
 import {
   attempt,
   type Call,
@@ -138,11 +139,14 @@ export function routes(services: Services): Handled[] {
       await ctx.get(stored(sql`r.id = ${caseId} and ${isPublic} and ${fileId} = any(r.photo_ids)`))
       call.answer.kept(await files.openHeld(ctx, fileId))
     }),
-    handle(office.listReports, (ctx, { node, query }) => list(ctx, services, node, query)),
-    handle(office.getReport, (ctx, { node, params }) => get(ctx, services, node, params.caseId)),
+    handle(office.listReports, async (ctx, { node, query }) => list(ctx, services, await locate(ctx, node), query)),
+    handle(office.getReport, async (ctx, { node, params }) => get(ctx, services, await locate(ctx, node), params.caseId)),
     handle(office.publishReport, (ctx, { node, params, body }) => done(publish(ctx, services, node, params.caseId, body))),
     handle(office.unsealReporter, (ctx, { node, params }) => unseal(ctx, services, node, params.caseId)),
-    handle(office.countReports, (ctx, { node, query }) => count(ctx, node, query.month), { atOnce: 2, mostWaiting: 100 }),
+    handle(office.countReports, async (ctx, { node, query }) => count(ctx, await locate(ctx, node), query.month), {
+      atOnce: 2,
+      mostWaiting: 100,
+    }),
     handle(office.getBook, (ctx, { node }) => getBook(ctx, node)),
     handle(office.putBook, (ctx, { node, body }) => putBook(ctx, node, body)),
   ]

@@ -1,6 +1,6 @@
 /** Locking a year: first the tree, at once, and then its people, county by county where they are many (docs/adr/0038). */
 import { holds } from '#contract/roles'
-import { findNode } from '#organisations'
+import { findGoLiveDay, findNode } from '#organisations'
 import { addJob, cannot, type Context, inTurn, type Job, type Node, put, type RawBuilder, Scope, sql, type TasksOf } from '#platform'
 import { dayOf, lockBy, yearEnd } from '#rules'
 import { around, placesAt, treeAt } from './lines.ts'
@@ -100,6 +100,8 @@ export const toLock: TasksOf = async (ctx) => {
   const year = Number(today.slice(0, 4)) - 1
   const due = lockBy(year, node.county)
   if (today > due || (await findLock(ctx, node, year)) !== undefined) return []
+  // A year that ended before go-live was reported elsewhere.
+  if (((await findGoLiveDay(ctx)) ?? '') > yearEnd(year)) return []
   const somebody = await ctx.find(sql`
     select from members.tally t join members.affiliation a on a.county = t.county and a.organisation_id = t.organisation_id
     where ${new Scope(node.path).covers(sql`t.path`)} and a.valid_from <= ${yearEnd(year)} limit 1`)

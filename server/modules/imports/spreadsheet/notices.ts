@@ -1,7 +1,16 @@
 /** The messages about sheets, columns and rows that are not imported as they stand. */
+import type { Words } from '#contract/vocabulary'
 import type { ImportField } from '../definition.ts'
-import type { Notice } from './tables.ts'
 import { columnName, type Row, type Sheet } from './workbook.ts'
+
+/** A finding about the file. An `error` means that the mapping must be changed before anything is imported. */
+export interface Notice {
+  severity: 'error' | 'warning'
+  sheet: string | null
+  line: number | null
+  /** Names the sheet, and the row or column. */
+  message: Words
+}
 
 /** Rows of one sheet that are named one by one. */
 const maxListed = 30

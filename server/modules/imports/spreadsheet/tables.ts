@@ -1,9 +1,9 @@
 /** From a workbook to rows: propose a column mapping, apply it, and report everything that is not imported. */
-import type { Words } from '#contract/vocabulary'
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
 import { compact, rowError } from './cells.ts'
 import { findHeader, type Header, headerAround, HeadingMatcher, headingsOf } from './headers.ts'
 import * as notices from './notices.ts'
+import type { Notice } from './notices.ts'
 import { missingResult, type Row, type Sheet, type Workbook } from './workbook.ts'
 
 /** How one sheet is read. Plain JSON, which the user may change. */
@@ -27,14 +27,7 @@ export interface SheetSummary {
   columns: { heading: string; samples: string[] }[]
 }
 
-/** A finding about the file. An `error` means that the mapping must be changed before anything is imported. */
-export interface Notice {
-  severity: 'error' | 'warning'
-  sheet: string | null
-  line: number | null
-  /** Names the sheet, and the row or column. */
-  message: Words
-}
+export type { Notice }
 
 /** A field whose value may stand in the sheet's name or in a title above its rows, instead of in a column. */
 export interface TitleField extends ImportField {

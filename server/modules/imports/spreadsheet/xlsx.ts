@@ -92,14 +92,18 @@ async function readFormats(entry: ZipEntry): Promise<NumberFormat[]> {
   return ids.map((id) => formats.get(id) ?? generalFormat)
 }
 
-/** Counts rows that have a value without parsing, so that too long a file is refused at once. It may count a few too little. */
+/** Counts rows that have a value without parsing, so that too long a file is refused at once. */
 async function countRows(entry: ZipEntry, stopAfter: number): Promise<number> {
   const valueEnd = /[^>]<\/(?:\w{1,9}:)?[vt]>/g
   let count = 0
   let inCountedRow = false
+  /** The unread end of the last chunk, in which a tag may have begun. */
+  let rest = ''
   for await (const chunk of entry.chunks()) {
-    const text = chunk.toString('latin1')
+    const text = rest + chunk.toString('latin1')
+    let read = 0
     for (let at = 0; at >= 0;) {
+      read = at
       if (inCountedRow) at = text.indexOf('row>', at)
       else {
         valueEnd.lastIndex = at
@@ -108,6 +112,7 @@ async function countRows(entry: ZipEntry, stopAfter: number): Promise<number> {
       }
       if (at >= 0) inCountedRow = !inCountedRow
     }
+    rest = text.slice(Math.max(read, text.length - 16))
     if (count > stopAfter) break
   }
   return count
