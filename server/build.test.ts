@@ -17,7 +17,7 @@ test('every file that the pages import, directly or not, is an input of the buil
     for (const { to } of importsOf(root, [path])) if (to !== undefined && to !== 'nowhere' && !to.startsWith('node:')) reached.add(to)
   }
   expect([...reached]).toEqual(expect.arrayContaining(['procedures/index.ts', 'rules/index.ts', 'pass/index.ts']))
-  expect([...reached.difference(inputs)]).toEqual([])
+  expect([...reached].filter((file) => !inputs.has(file))).toEqual([])
 })
 
 test('the fingerprint follows the inputs and ignores tests and output, also in a checkout named e2e', async () => {

@@ -215,7 +215,7 @@ const queries: Record<string, Record<string, string>> = {
 async function knock(person: Person, operation: Operation, params: Record<string, string>): Promise<{ status: number; body: unknown }> {
   if (operation.stream === true) return knockAtStream(person, operation, params)
   // Only its uploader finds an import, so each person has their own (`plantImport`).
-  const ownImport = 'importId' in params && person !== home.stranger ? { importId: person.accountId } : {}
+  const ownImport: Record<string, string> = 'importId' in params && person !== home.stranger ? { importId: person.accountId } : {}
   return person.ask(operation, {
     params: { ...params, ...ownImport },
     query: (queries[operation.id] ?? {}) as never,

@@ -31,7 +31,7 @@ beforeAll(async () => {
   freshSchema = await describeSchema(fresh.url).finally(() => fresh.close())
 })
 
-const missingFrom = (lines: string[], others: string[]) => [...new Set(lines).difference(new Set(others))]
+const missingFrom = (lines: string[], others: string[]) => lines.filter((line) => !others.includes(line))
 
 describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced }) => {
   const database = `upgrade_${randomBytes(5).toString('hex')}`
