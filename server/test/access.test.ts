@@ -63,6 +63,7 @@ interface Records {
   batchId: string
 }
 
+const postBatchId = randomUUID()
 let home: OpenTestHouse
 const people = new Map<Role, Person>()
 const records = new Map<string, Records>()
@@ -77,6 +78,9 @@ beforeAll(async () => {
   const seat = { role: '组织委员' as const, name: '-', from: '2024-01-01', until: null, source: 'ELECTED' as const }
   await home.inside(async (ctx) => {
     for (const person of people.values()) await plantImport(ctx, person, home.node('own'))
+    await ctx.query(sql`
+      insert into identity.post_batch (id, node_id, title, state, proposer_id, proposer_name)
+      values (${postBatchId}, ${home.node('own').id}, '名册', 'PENDING', ${personOf('COMMITTEE_ADMIN').accountId}, '-')`)
     for (const name of ['own', 'child']) {
       const organisationId = home.node(name).id
       await ctx.query(
@@ -192,6 +196,7 @@ function addressed(operation: Operation, organisationId: string, of: Records | u
 const queries: Record<string, Record<string, string>> = {
   'areas.searchAreas': { q: '云南' },
   'identity.findPlaces': { q: '云南' },
+  'identity.listPostProposals': { batchId: postBatchId },
   'maps.removeBase': { kind: 'TILES' },
   'files.putFile': { name: 'a.png' },
   'imports.upload': { kind: 'roster', name: 'a.xlsx' },

@@ -165,7 +165,7 @@ test('a county is set up, imports its workbooks, approves its posts, and a secre
   const code = () =>
     /验证码\D*(\d{6})/.exec(gateway.texts.flatMap(({ phone, text }) => (phone === phones.secretary ? [text] : [])).join())?.[1]
   await expect.poll(code).toBeDefined()
-  await secretary.getByLabel('验证码', { exact: true }).fill(code() ?? '')
+  await secretary.getByLabel('短信验证码').fill(code() ?? '')
   await secretary.getByRole('button', { name: '登录', exact: true }).click()
   await secretary.getByText('金水河村党支部').first().waitFor()
   await keepPicture(secretary, 'go-live-secretary')

@@ -72,7 +72,7 @@ export function SetupPage() {
         {(checklist) => {
           const itemOf = (each: Step) => checklist.items.find(({ key }) => key === each)
           const item = itemOf(step)
-          const isDone = (each: Step) => (each === 'checklist' ? checklist.finished : itemOf(each)?.state !== 'MISSING')
+          const isDone = (each: Step) => (each === 'checklist' ? checklist.finished : (itemOf(each)?.state ?? 'DONE') === 'DONE')
           return (
             <Wizard step={step} isDone={isDone} onStep={open}>
               {item && <Alert role="status" type={alertTypes[item.state]} showIcon title={t(item.detail)} />}

@@ -21,3 +21,4 @@ create table activation.reset (
   at timestamptz not null
 );
 comment on table activation.reset is 'The latest reset of an account by two administrators. Sign-ins before it no longer count as use.';
+comment on column activation.code.wrong_tries is 'Wrong codes entered for this person since it was issued.';

@@ -10,3 +10,7 @@ create table agencies.served_bounds (
   check (west < east and south < north)
 );
 comment on table agencies.served_bounds is 'The rectangle around the served area, in degrees east and north, as a top administrator entered it.';
+comment on column agencies.served_bounds.west is 'Least longitude in degrees.';
+comment on column agencies.served_bounds.east is 'Greatest longitude in degrees.';
+comment on column agencies.served_bounds.south is 'Least latitude in degrees.';
+comment on column agencies.served_bounds.north is 'Greatest latitude in degrees.';

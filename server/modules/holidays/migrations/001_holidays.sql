@@ -12,3 +12,4 @@ comment on table holidays.schedule is '节假日安排 of a year, as an administ
 comment on column holidays.schedule.source is 'The title or document number of the notice.';
 comment on column holidays.schedule.holidays is 'Days off as [{name, from, until}], both ends included.';
 comment on column holidays.schedule.workdays is 'Saturdays and Sundays that are working days, as YYYY-MM-DD.';
+comment on column holidays.schedule.year is 'The calendar year of the notice.';

@@ -74,3 +74,6 @@ comment on column imports.chunk.counts is 'Rows by outcome.';
 comment on column imports.chunk.rows_sealed is 'The cells and corrections. After the commit only failed rows keep theirs.';
 comment on column imports.chunk.keys_sealed is 'Natural keys of the rows, to find duplicates across chunks. Null after the commit.';
 comment on column imports.chunk.results_sealed is 'Outcome, displayed values, problems and undo data of each row.';
+comment on column imports.chunk.row_count is 'Rows in this chunk.';
+comment on column imports.import.rows_total is 'Rows that the current step works through.';
+comment on column imports.source.sealed is 'The cells of this part of the file, encrypted.';

@@ -46,3 +46,7 @@ create table sms.link (
 comment on table sms.link is 'Personal links that text messages name by a six-character code, since providers forbid links in variables.';
 comment on column sms.link.key_hash is 'Keyed hash of mobile number and code together.';
 comment on column sms.link.link_sealed is 'Path and fragment, AES-256-GCM.';
+comment on column sms.message.template is 'As in contract/smstemplates.ts.';
+comment on column sms.message.provider is 'The provider that it was handed to.';
+comment on column sms.message.outcome is 'How the latest try ended.';
+comment on column sms.message.tries is 'How often it was handed to the provider.';
