@@ -25,7 +25,12 @@ test('the fingerprint follows the inputs and ignores tests and output, also in a
   onTestFinished(() => rm(checkout, { recursive: true }))
   const inputs = [
     ...['web', 'contract', 'pass', 'procedures', 'rules'].map((folder) => `${folder}/index.ts`),
-    ...['package.json', 'package-lock.json', 'tsconfig.json', 'server/build.ts', 'web/public/3e2e1.svg', 'web/districts/index.ts'],
+    'package.json',
+    'package-lock.json',
+    'tsconfig.json',
+    'server/build.ts',
+    'web/public/3e2e1.svg',
+    'web/districts/index.ts',
   ]
   const others = ['web/e2e/browser.ts', 'web/dist/index.js', 'web/intranet/dist/index.js', 'rules/index.test.ts', 'server/main.ts']
   for (const path of [...inputs, ...others]) {

@@ -14,7 +14,10 @@ import { parseArgs } from 'node:util'
 import { brotliCompressSync, constants } from 'node:zlib'
 import sharp from 'sharp'
 import { putFile } from '#contract/files'
+import type * as platform from '#platform'
 import type { House, Module } from '#platform'
+import type * as openModule from '../../open.ts'
+import type * as seedModule from '../../seed.ts'
 import { databaseUrl, onServer } from '../database.ts'
 import { Person } from '../person.ts'
 import { type Fixture, fixturePath } from './fixture.ts'
@@ -55,8 +58,8 @@ async function unpack(commit: string): Promise<string> {
 }
 
 async function open(tree: string): Promise<House> {
-  const { readConfig } = (await import(join(tree, 'server/platform/index.ts'))) as typeof import('#platform')
-  const { openYigongli } = (await import(join(tree, 'server/open.ts'))) as typeof import('../../open.ts')
+  const { readConfig } = (await import(join(tree, 'server/platform/index.ts'))) as typeof platform
+  const { openYigongli } = (await import(join(tree, 'server/open.ts'))) as typeof openModule
   return openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
 }
 
@@ -76,7 +79,7 @@ async function readDataFolder(): Promise<Fixture['files']> {
 
 async function seedAndUse(tree: string): Promise<Pick<Fixture, 'session' | 'visible' | 'nextTransaction'>> {
   const { modules } = (await import(join(tree, 'server/modules.ts'))) as { modules: Module[] }
-  const { seedDemo } = (await import(join(tree, 'server/seed.ts'))) as typeof import('../../seed.ts')
+  const { seedDemo } = (await import(join(tree, 'server/seed.ts'))) as typeof seedModule
   const house = await open(tree)
   try {
     await seedDemo(url, house, modules, () => {})
