@@ -167,6 +167,6 @@ test('a county is set up, imports its workbooks, approves its posts, and a secre
   await expect.poll(code).toBeDefined()
   await secretary.getByLabel('短信验证码').fill(code() ?? '')
   await secretary.getByRole('button', { name: '登录', exact: true }).click()
-  await secretary.getByText('金水河村党支部').first().waitFor()
+  await secretary.locator('option', { hasText: '支部书记 · 金水河村党支部' }).waitFor({ state: 'attached' })
   await keepPicture(secretary, 'go-live-secretary')
 })
