@@ -46,6 +46,11 @@ test('each is refused to every role its contract does not name, and to the other
 test('without signing in there is no case, and nothing of a person', () => {
   const open = intranetOperations.filter(({ access }) => 'public' in access || 'secret' in access).map(({ id }) => id)
   expect(
-    open.filter((id) => !/^(identity|areas|provisions|agencies)\.|^cases\.(list|get)Procedures?$|^cases\.listChoices$/.test(id)),
+    open.filter(
+      (id) =>
+        !/^(identity|areas|provisions|agencies)\.|^cases\.(list|get)Procedures?$|^cases\.listChoices$|^holidays\.listHolidaySchedules$/.test(
+          id,
+        ),
+    ),
   ).toEqual([])
 })
