@@ -24,7 +24,7 @@ test('a county lays down two theme days a month; another person agrees, and ever
   await record.getByText(/已提交，等另一个人/).waitFor()
 
   const second = await faces.openAs('王海燕', '/console', { size: 'console' })
-  await second.getByRole('region', { name: '等您办的' }).getByRole('link', { name: '去办', exact: true }).first().click()
+  await second.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').first().click()
   await second.getByText(/至少2（原为1）/).waitFor()
   await keepPicture(second, 'console-rules-agree')
   await second.getByRole('button', { name: '同意并办理' }).click()

@@ -62,7 +62,7 @@ test('a post with reach is given by two people and ended by one, who sees first 
 
   // What waits for the second person is the first thing they see, with its button.
   const second = await faces.openAs('杨志强', '/console', { size: 'console' })
-  await second.getByRole('region', { name: '等您办的' }).getByRole('link', { name: '去办', exact: true }).click()
+  await second.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').click()
   await second.getByText(/请普秀英（197\*{4}0001[^）]*）担任/).waitFor()
   await keepPicture(second, 'console-posts-agree')
   await second.getByRole('button', { name: '同意并办理' }).click()
