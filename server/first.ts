@@ -28,7 +28,8 @@ function read(): Wanted {
   const { values } = parseArgs({ options: { organisation: option, short: option, area: option, name: option, phone: option } })
   const parsed = Wanted.safeParse(values)
   if (parsed.success) return parsed.data
-  throw new Error(parsed.error.issues.map((issue) => `--${issue.path.join('.')}: ${issue.message}`).join('\n'))
+  const usage = '用法 / Usage: npm run first -- --organisation 全称 --short 简称 --area 区划代码 --name 姓名 --phone 手机号'
+  throw new Error([...parsed.error.issues.map((issue) => `--${issue.path.join('.')}: ${issue.message}`), usage].join('\n'))
 }
 
 /** The organisation at the top, made when there is none yet. @throws Error when another one is at the top */
@@ -86,7 +87,8 @@ async function prepare(ctx: Context, services: Services, wanted: Wanted): Promis
 
 try {
   const wanted = read()
-  await withInstallation(async ({ config, url, pool }) => {
+  await withInstallation(async ({ config, url, pool, hasNewKeys }) => {
+    if (hasNewKeys) console.log(`已生成密钥文件，请单独备份 / key file created; back it up separately: ${config.keyFile}`)
     const house = await openYigongli(config, url)
     try {
       const administrators = await transact(pool, (ctx) => prepare(ctx, house.services, wanted))
@@ -94,6 +96,8 @@ try {
         `${wanted.name}是${wanted.short}的安全管理员，登录后可授予其他岗位 / is its security administrator and grants the other posts`,
       )
       if (config.zone === 'intranet') console.log(await handOutPassword(house, wanted.phone))
+      else if (config.smsUrl === undefined)
+        console.log(`未配置短信的，请生成登录密码 / without SMS, create a password: npm run password -- ${wanted.phone}`)
       if (administrators < 2) {
         console.log(
           '支部以外的岗位须两个人办理：请用另一个人的 --name 和 --phone 再运行一次 / posts beyond a branch take two people: run this again with another --name and --phone',

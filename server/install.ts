@@ -11,10 +11,11 @@ import {
   openPool,
   type Pool,
   readConfig,
-  readKeys,
+  readSecrets,
   sql,
   transact,
 } from '#platform'
+import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
 import { partsOf } from './parts.ts'
 import { useDatabase } from './postgres.ts'
@@ -33,9 +34,9 @@ export interface Installation {
 }
 
 /** New keys cannot open existing data, so a key file is only created for a database without accounts. */
-async function ensureKeyFile(pool: Pool, { keyFile, dataDir }: Installation['config']): Promise<boolean> {
+async function ensureKeyFile(url: string, pool: Pool, { keyFile, dataDir }: Installation['config']): Promise<boolean> {
   if (existsSync(keyFile)) {
-    readKeys(keyFile, dataDir)
+    await assertKeysMatch(url, readSecrets(keyFile, dataDir), keyFile)
     return false
   }
   if ((await transact(pool, (ctx) => ctx.find(sql`select from platform.account limit 1`))) !== undefined)
@@ -60,7 +61,7 @@ export async function withInstallation(work: (installation: Installation) => Pro
     await mustBeOfZone(database.url, config.zone)
     await migrate(database.url, migrationFolders((await partsOf(config.zone)).modules))
     await isDemo(database.url, config)
-    const hasNewKeys = await ensureKeyFile(pool, config)
+    const hasNewKeys = await ensureKeyFile(database.url, pool, config)
     mkdirSync(config.dataDir, { recursive: true })
     writeFileSync(productionMarker(config.dataDir), '正式数据，请勿删除本目录。\nThis folder holds real data. Do not delete it.\n')
     await work({ config, url: database.url, pool, hasNewKeys })

@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs'
 import {
   createKeyFile,
   dataDirOf,
+  defaultKeyFile,
   findKeyFile,
   keyFileOf,
   type KeyFile,
@@ -26,8 +27,9 @@ import { partsOf } from './parts.ts'
 import { useDatabase } from './postgres.ts'
 import { mustBeOfZone } from './zone.ts'
 
-const named = findKeyFile(process.env)
 const dataDir = dataDirOf(process.env)
+const isNewProduction = process.env['NODE_ENV'] === 'production' && !existsSync(keyFileOf(undefined, dataDir))
+const named = findKeyFile(process.env) ?? (isNewProduction ? defaultKeyFile(dataDir) : undefined)
 const path = keyFileOf(named, dataDir)
 const [command, purpose = '', number = '', sure] = process.argv.slice(2)
 

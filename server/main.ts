@@ -30,6 +30,8 @@ async function start(): Promise<void> {
   }
   if (config.role !== 'web') await house.startWorker()
   if (config.role === 'worker') return say('后台进程已启动 / the worker is running')
+  if (!house.services.demo && config.publicUrl === undefined)
+    say('未设置 PUBLIC_URL，只能在本机登录 / PUBLIC_URL is not set, so people can sign in on this machine only')
   await serveFaces(house.app, await pages, config.zone)
   const address = await house.app.listen({ port: config.port, host: config.host })
   // Browsers keep cookies by host, not by port: under two names one is signed in to both zones at once.

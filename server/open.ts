@@ -16,6 +16,7 @@ import {
   type WitnessPlace,
 } from '#platform'
 import { createSmsGateway } from '#sms'
+import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
 import { partsOf } from './parts.ts'
 import { mustBeOfZone } from './zone.ts'
@@ -28,7 +29,7 @@ function gatewayOf({ keyFile, zone }: Config, demo: boolean): HouseOptions['sms'
   if (demo) return sendsNothing
   if (keyFile === undefined) {
     throw new Error(
-      '正式平台需要 KEY_FILE（密钥文件，可用 npm run setup 生成） / a real platform needs KEY_FILE; npm run setup makes one. For a demo, set DEMO=1 on an empty database',
+      '正式平台需要 KEY_FILE（密钥文件）：已有数据的请从备份恢复，新安装请运行 npm run setup / a real platform needs KEY_FILE: restore it from the backup, or run npm run setup for a new installation. For a demo, set DEMO=1 on an empty database',
     )
   }
   return zone === 'intranet' ? sendsNothing : createSmsGateway
@@ -46,6 +47,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
   const demo = await isDemo(url, config)
   const sms = gatewayOf(config, demo)
   const secrets = readSecrets(config.keyFile, config.dataDir)
+  if (!demo) await assertKeysMatch(url, secrets, keyFileOf(config.keyFile, config.dataDir))
   const place = witness ?? (config.witness === undefined ? undefined : () => config.witness)
   const house = await openHouse({
     zone: config.zone,

@@ -296,8 +296,8 @@ function parse(path: string, text: string): KeyFile {
   } catch {
     // The error itself may quote a key.
     throw new Error(
-      `密钥文件 ${path} 不能用：每种用途都要有编号 1–255 的密钥，各 32 字节（base64）；可用 npm run keys 生成。\n` +
-        'The key file cannot be used: each purpose needs keys of 32 bytes (base64) under numbers 1–255; npm run keys makes them.',
+      `密钥文件 ${path} 不能用：每种用途都要有编号 1–255 的密钥，各 32 字节（base64）。请从备份恢复；新安装可删除该文件后运行 npm run setup。\n` +
+        'The key file cannot be used: each purpose needs keys of 32 bytes (base64) under numbers 1–255. Restore it; for a new installation, delete it and run npm run setup.',
     )
   }
 }

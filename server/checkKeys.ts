@@ -1,0 +1,23 @@
+/** Refuses a key file of another installation, with which nobody could sign in and new data would be encrypted under the wrong key. */
+import { openPool, type Secrets, sql, transact } from '#platform'
+
+function canOpen(secrets: Secrets, sealed: Buffer): boolean {
+  try {
+    secrets.open(sealed)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Tries several accounts, so that one damaged row does not stop the start. @param url a migrated database @throws Error with the remedy */
+export async function assertKeysMatch(url: string, secrets: Secrets, keyFile: string): Promise<void> {
+  const pool = openPool(url, 'jobs', 1)
+  const sample = sql<{ phoneSealed: Buffer }>`select phone_sealed from platform.account limit 20`
+  const accounts = await transact(pool, (ctx) => ctx.query(sample), { reads: true }).finally(() => pool.end())
+  if (accounts.length === 0 || accounts.some(({ phoneSealed }) => canOpen(secrets, phoneSealed))) return
+  throw new Error(
+    `密钥文件 ${keyFile} 不属于这个数据库，打不开已有数据。请从备份恢复原来的密钥文件，或用 KEY_FILE 指明它的位置。\n` +
+      `The key file ${keyFile} does not belong to this database. Restore the original from the backup, or name it with KEY_FILE.`,
+  )
+}
