@@ -47,6 +47,8 @@ export const ItemSummary = z.strictObject({
   papers: Lines,
   /** In 分. */
   feeFen: z.int().min(0).max(999_999_999),
+  /** The wording of a fee that is not one fixed amount; otherwise empty. */
+  feeRates: text(500).trim(),
   /** Titles without 《》; an article follows after a space. */
   basis: z.array(line(4000)).max(50),
 })

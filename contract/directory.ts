@@ -48,6 +48,18 @@ export const putServedBounds = operation({
   fails: ['KIND_NOT_APPLICABLE'],
 })
 
+export const putArea = operation({
+  id: 'agencies.putArea',
+  method: 'PUT',
+  path: '/organisations/:organisationId/served-areas',
+  summary: { zh: '新增乡镇、村（社区），或为其更名', en: 'Add or rename a township or village' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  body: z.strictObject({ areaCode: AreaCode, name: line(40), isNew: z.boolean() }),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
 export const DirectoryRow = Agency.extend({
   version: z.int(),
   staff: z.array(z.object({ name: z.string(), isHead: z.boolean() })),
@@ -88,11 +100,12 @@ export const putAgency = operation({
     name: line(60),
     /** Never changes. */
     areaCode: AreaCode,
-    address: text(200).trim().default(''),
-    phone: OfficePhone.default(''),
-    hours: text(200).trim().default(''),
+    /** This and the next three keep their value when absent. */
+    address: text(200).trim().optional(),
+    phone: OfficePhone.optional(),
+    hours: text(200).trim().optional(),
     /** A matter that is added leaves the office that had it in this area; one that is left out goes to the office for `ANY`. */
-    matters: z.array(z.enum(matters)).max(matters.length).default([]),
+    matters: z.array(z.enum(matters)).max(matters.length).optional(),
     /** Absent for a new agency. */
     version: z.int().min(0).optional(),
   }),
@@ -130,7 +143,7 @@ export const putItem = operation({
   path: '/organisations/:organisationId/items/:code',
   summary: { zh: '新增、修改、暂停或取消一个事项', en: 'Add, change, suspend or cancel an item' },
   access: topAdministrators,
-  /** `code` is without `service.`; a client chooses that of a new item. */
+  /** `code` is with or without `service.`; a client chooses that of a new item. */
   params: idParams('organisationId').extend({ code: z.string().max(60) }),
   /** A field that is left out keeps its value, or has its default in a new item. `version`: the latest one seen; absent for a new item. */
   body: ItemSummary.partial()

@@ -63,7 +63,7 @@ export const putDeviceKey = operation({
   fails: ['KEY_MALFORMED'],
 })
 
-const Sealed = z.string().regex(/^[\w-]+(\.[\w-]*){4}$/, '这不是一公里的交接包 / this is not a package of this platform')
+const Sealed = z.string().regex(/^[\w-]+(\.[\w-]*){4}$/, '这不是本平台的交接包 / this is not a package of this platform')
 
 export const Delivered = z.object({
   packageId: Id,

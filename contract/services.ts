@@ -80,7 +80,7 @@ export const getItem = operation({
     situations: z.record(z.string(), Sentence),
     papers: z.array(Paper),
     /** In 分; empty: free of charge. */
-    fees: z.array(z.object({ name: Sentence, fen: z.int(), basis: z.string() })),
+    fees: z.array(z.object({ name: Sentence, fen: z.int(), basis: z.string(), rates: z.string().optional() })),
     statutory: Sentence,
     /** Null: on the spot. */
     promised: Sentence.nullable(),

@@ -23,7 +23,7 @@ export type SmsTemplate = (typeof smsTemplates)[number]
 /** `{key}` is the short code that stands for a personal link; the gateway fills it in. A test message uses the template CODE. */
 export const smsTexts = {
   CODE: '验证码{code}，5分钟内有效，请勿告诉他人。',
-  DIGEST: '您有{count}条新提醒，请打开“一公里”查看。',
+  DIGEST: '您有{count}条新提醒，请登录平台查看。',
   POST_GRANTED: '您的岗位已开通，请访问{site}，用本手机号登录。',
   PHONE_CHANGED: '您以后用{head}****{tail}登录。如果不是您本人改的，请马上告诉支部书记。',
   PHONE_MOVED: '支部已把您登录的号码改为{head}****{tail}。如果不对，请马上告诉上级党组织。',

@@ -138,7 +138,8 @@ export interface Item {
   /** Money is paid out: the decision says how much. */
   pays?: true
   /** In 分. Without a law nothing is charged. Source: 行政许可法 58. */
-  fee?: { fen: number; basis: string }
+  /** `rates`: the wording of a fee that is not one fixed amount. It is shown in place of `fen`. */
+  fee?: { fen: number; basis: string; rates?: string }
   /** What is issued, a certificate that verifies; `key` is that of the paper as which other items ask for it. Absent: a notice of the decision. */
   result?: { key: string; name: Sentence; validMonths?: number }
   deliveries: readonly (typeof deliveries)[number][]

@@ -164,6 +164,7 @@ export const parts = {
       element('pays', '发放钱款', 'Pays money', flag),
       element('fee.fen', '收费（元）', 'Fee (yuan)', yuan, 'fee'),
       element('fee.basis', '收费依据', 'Basis of the fee', text, 'fee'),
+      element('fee.rates', '分档收费标准', 'Rates of the fee', text),
       element('result.name', '办理结果', 'Result', sentence, 'result'),
       element('result.key', '结果代码', 'Code of the result', key, 'result'),
       element('result.validMonths', '结果有效期（月）', 'Result is valid for (months)', whole),

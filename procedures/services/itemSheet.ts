@@ -87,7 +87,8 @@ export function rowsIn(book: readonly { sheet: string; data: readonly (readonly 
       return []
     }
     const columns = columnsOf(part).flatMap(({ key, head }) => (key === 'ofItem' ? [] : { key, head, at: heads.indexOf(plainHead(head)) }))
-    lacks.push(...columns.flatMap(({ head, at }) => (at < 0 ? `${name} · ${head}` : [])))
+    // Workbooks of earlier releases have no column for the rates.
+    lacks.push(...columns.flatMap(({ key, head, at }) => (at < 0 && key !== 'fee.rates' ? `${name} · ${head}` : [])))
     return texts.flatMap((row, n) => {
       const cells = columns.flatMap(({ key, at }) => (row[at] ? [[key, row[at]] as const] : []))
       return n <= top || cells.length === 0 ? [] : { part, line: n + 1, cells: Object.fromEntries(cells) }

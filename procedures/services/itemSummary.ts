@@ -12,6 +12,7 @@ interface ItemSummary extends Record<'name' | 'status' | 'basicCode' | 'about' |
   conditions: string[]
   papers: string[]
   feeFen: number
+  feeRates: string
   basis: string[]
 }
 
@@ -60,22 +61,25 @@ export const summaryOf = (item: Item): ItemSummary => ({
   conditions: item.conditions.map(({ says }) => says.zh),
   papers: item.papers.map(({ name }) => name.zh),
   feeFen: item.fee?.fen ?? 0,
+  feeRates: item.fee?.rates ?? '',
   basis: [...item.basis],
 })
 
 /** Text that has not changed keeps its English; new text stands for both languages. */
 const toSentence = (zh: string, before?: Sentence): Sentence => (before?.zh === zh ? before : { zh, en: zh })
 
+const usualAbout = (name: string): string => `申请办理${name}。`
+
 const inDays = ({ n, unit }: Limit): number => (unit === 'days' ? n : (n * 7) / 5)
 
-/** A limit that is not given yields to the one that is, since the promised one may not be longer than the statutory one. */
+/** The promised limit may not be longer than the statutory one. It follows a shorter statutory limit, but never extends a stored one. */
 function mergeLimits(before: Item | undefined, changes: ItemChanges): { statutory: Limit; promised: Limit | null } {
   const statutory = changes.statutory ?? before?.statutory ?? usualLimit
   const kept = before === undefined ? statutory : (before.promised ?? null)
   const promised = changes.promised === undefined ? kept : changes.promised
   if (promised === null || inDays(promised) <= inDays(statutory)) return { statutory, promised }
   if (changes.promised === undefined) return { statutory, promised: statutory }
-  return { statutory: changes.statutory ?? promised, promised }
+  return { statutory: changes.statutory ?? before?.statutory ?? promised, promised }
 }
 
 /**
@@ -107,6 +111,8 @@ export function applyChanges(
   const matter = changes.matter ?? before?.matter ?? 'ANY'
   const basicCode = changes.basicCode ?? oldCode
   const fen = changes.feeFen ?? fee?.fen ?? 0
+  const rates = changes.feeRates ?? fee?.rates
+  const about = changes.about ?? before?.about.zh
   return {
     version: 0,
     from: '',
@@ -115,7 +121,7 @@ export function applyChanges(
     ...rest,
     code,
     name: toSentence(changes.name, before?.name),
-    about: toSentence((changes.about ?? before?.about.zh) || `申请办理${changes.name}。`, before?.about),
+    about: toSentence(about && about !== usualAbout(before?.name.zh ?? '') ? about : usualAbout(changes.name), before?.about),
     status: (changes.status ?? before?.status ?? 'IN_USE') as Item['status'],
     type: (changes.type ?? before?.type ?? 'PUBLIC_SERVICE') as Item['type'],
     level: (changes.level ?? before?.level ?? 'COUNTY') as Item['level'],
@@ -127,7 +133,7 @@ export function applyChanges(
     statutory,
     ...(basicCode && { basicCode }),
     ...(promised && { promised, ...(links && { links }), ...(byPromise && { byPromise }) }),
-    ...(fen > 0 && { fee: { fen, basis: cite(fee?.basis) } }),
+    ...(fen > 0 && { fee: { fen, basis: cite(fee?.basis), ...(rates && { rates }) } }),
     ...(usedSituations.length > 0 && { situations: Object.fromEntries(usedSituations) }),
   }
 }

@@ -52,7 +52,7 @@ const postColumns = sql`p.id as "postId", p.role, p.node_id, p.from_day as "from
 const ended = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
 /** Of session `s` and its account `a`. */
 const goesOn = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null`
-const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
+export const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 
 /**
  * The secret of a session. It names its account under a keyed mark: made-up ones are told without asking the database, and whoever can write a

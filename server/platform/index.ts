@@ -43,7 +43,18 @@ export { hashOf, idOf } from './hash.ts'
 export { type House, type HouseOptions, type GatewayParts, migrationFolders, openHouse } from './house.ts'
 export { handleReading, isWithinDay } from './reading.ts'
 export { sessionCookie } from './asker.ts'
-export { accountsOf, endPosts, endPostsAt, holdersOf, makeToken, movePosts, movePostsAt, sessionDays, subjectsAt } from './identity.ts'
+export {
+  accountsOf,
+  endPosts,
+  endPostsAt,
+  heldToday,
+  holdersOf,
+  makeToken,
+  movePosts,
+  movePostsAt,
+  sessionDays,
+  subjectsAt,
+} from './identity.ts'
 export { KnownDevice, knownCookie } from './knownDevices.ts'
 export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from './sms.ts'
 export { type Claimant, hashPassword, isPassword, refused } from './proofs.ts'

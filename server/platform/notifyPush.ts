@@ -29,7 +29,7 @@ export const pushKeyOf = ({ push: [pair] }: Secrets): string => (pair === undefi
 
 /** The same words for everybody: who looks over a shoulder or reads on the way learns nothing. */
 const words = {
-  title: { zh: '一公里', en: 'Yigongli' },
+  title: { zh: '消息提醒', en: 'Notification' },
   body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
   href: '/notices',
 }

@@ -54,6 +54,15 @@ export async function putBounds(ctx: Context, top: Node, { west, east, south, no
   if (east <= west) throw wrong('INVALID', 'body.east', '东界经度须大于西界经度。', 'The eastern longitude must be above the western.')
   if (north <= south) throw wrong('INVALID', 'body.north', '北界纬度须大于南界纬度。', 'The northern latitude must be above the southern.')
   const { code } = await getServedArea(ctx)
+  const [minWest, maxEast, minSouth, maxNorth] = provinces[code.slice(0, 2)] ?? china
+  const outside = east < minWest || west > maxEast ? 'west' : north < minSouth || south > maxNorth ? 'south' : undefined
+  if (outside !== undefined)
+    throw wrong(
+      'INVALID',
+      `body.${outside}`,
+      '该范围不在本省境内，请核对经纬度。',
+      'This rectangle is outside the province. Check the coordinates.',
+    )
   await ctx.query(sql`
     insert into agencies.served_bounds (area_code, west, east, south, north) values (${code}, ${west}, ${east}, ${south}, ${north})
     on conflict (area_code) do update set west = excluded.west, east = excluded.east, south = excluded.south, north = excluded.north`)

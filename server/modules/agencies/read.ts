@@ -1,4 +1,5 @@
 /** Reading agencies, and finding who answers for a matter in a place. */
+import { actsAsCounty, isGrouping } from '#areas'
 import type { ReturnsOf } from '#contract/operation'
 import { areaLevels } from '#contract/areas'
 import type * as contract from '#contract/agencies'
@@ -65,7 +66,7 @@ export interface Office {
 
 /**
  * Who answers for each of these in a place, in order; undefined where nobody does. The matter `GOVERNMENT` asks for the government of the place itself.
- * The top agency answers for the levels above the served area, except where their head has to decide.
+ * Where a level has no government, the one above does its work. The top agency answers for the levels above the served area, except where their head has to decide.
  */
 export async function officesFor(
   ctx: Context,
@@ -75,7 +76,9 @@ export async function officesFor(
   const rows = await ctx.query(sql<Office & { n: number }>`
     select w.n::int, g.id, g.path, g.name
     from unnest(${wanted.map(({ matter }) => matter)}::text[], ${wanted.map(({ level }) => level)}::text[]) with ordinality as w(matter, level, n)
-    join areas.area own on own.code = ${area} join areas.area a on a.code = any(own.above || own.code) and a.level = w.level
+    join areas.area own on own.code = ${area} join areas.area a on a.code = any(own.above || own.code)
+      and (a.level = w.level or (w.level = 'COUNTY' and ${actsAsCounty('a')})
+        or (w.level = 'PREFECTURE' and a.level = 'PROVINCE' and ${isGrouping(area.slice(0, 4).padEnd(12, '0'))}::boolean))
     join lateral (select g.id, g.path, g.name from agencies.charge c join agencies.agency d on d.id = c.agency_id
       join agencies.agency g on g.id = case when w.matter = 'GOVERNMENT' and d.kind = 'DEPARTMENT' then d.parent_id else d.id end
       where c.area_code = a.code and c.matter in (w.matter, 'ANY') order by c.matter = 'ANY' limit 1) g on true`)

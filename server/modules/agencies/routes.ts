@@ -4,6 +4,7 @@ import { assertTopOrganisation } from '#organisations'
 import { type Context, DomainError, done, handle, type Handled, type Node, type Services, sql, wrong } from '#platform'
 import { getBounds, putBounds } from './bounds.ts'
 import { closeAgency } from './close.ts'
+import { putArea } from './editAreas.ts'
 import { find, get, listAnswering } from './read.ts'
 import { assignMatter, putAgency } from './save.ts'
 import { findCatalogueKeeper, findServedArea } from './servedArea.ts'
@@ -40,6 +41,10 @@ export const routes = (services: Services): Handled[] => [
   handle(directory.putServedBounds, (ctx, { node, body }) => {
     assertTopOrganisation(node)
     return done(putBounds(ctx, node, body))
+  }),
+  handle(directory.putArea, (ctx, { node, body }) => {
+    assertTopOrganisation(node)
+    return done(putArea(ctx, services, node, body))
   }),
   handle(directory.putAgency, (ctx, { node, params, body }) => {
     assertTopOrganisation(node)

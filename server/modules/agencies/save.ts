@@ -109,9 +109,11 @@ export async function putAgency(
   { version, areaCode, ...input }: BodyOf<typeof operation>,
 ): Promise<void> {
   await lockAgencies(ctx)
-  const details = { ...input, matters: [...new Set(input.matters)].toSorted() }
   const records = await listAgencyRecords(ctx, sql`g.id = ${id} or (g.area_code = ${areaCode} and g.closed_on is null)`)
   const before = records.find((agency) => agency.id === id)
+  const text = (key: 'address' | 'phone' | 'hours') => input[key] ?? before?.[key] ?? ''
+  const ownMatters = [...new Set(input.matters ?? before?.matters)].toSorted()
+  const details = { name: input.name, address: text('address'), phone: text('phone'), hours: text('hours'), matters: ownMatters }
   if (before !== undefined && before.areaCode !== areaCode)
     throw wrong('INVALID', 'body.areaCode', '机构的所在地区不能修改。', 'The area of an agency cannot be changed.')
   if (sentAgain(before, {}, details, version) !== undefined) return

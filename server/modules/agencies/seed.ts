@@ -1,5 +1,6 @@
 /** The agencies that every place has by law, under their usual names; what they say of themselves is filled in by their heads. */
 import { hash } from 'node:crypto'
+import { isGrouping } from '#areas'
 import { matters } from '#contract/agencies'
 import type { areaLevels } from '#contract/areas'
 import { type Context, idOf, insert, sql } from '#platform'
@@ -63,9 +64,10 @@ interface Area {
 }
 
 function agenciesOf({ code, name, level, above }: Area, top: { path: string; areaCode: string }): NewAgency[] {
+  if (isGrouping(code) && code !== top.areaCode) return []
   const [kind, called] = ownAgency[level]
   const path = `${top.path}gov/${[...above, code].join('/')}/`
-  const parent = code === top.areaCode ? undefined : above.at(-1)
+  const parent = code === top.areaCode ? undefined : above.findLast((each) => each === top.areaCode || !isGrouping(each))
   const own: NewAgency = {
     id: agencyId(code),
     name: `${name}${called}`,
@@ -78,7 +80,7 @@ function agenciesOf({ code, name, level, above }: Area, top: { path: string; are
   if (kind !== 'GOVERNMENT') return [own]
   const below = departments.map(([matter, usual, provincial = usual], n) => ({
     id: agencyId(code, matter),
-    name: `${name}${level === 'PROVINCE' ? provincial : usual}`,
+    name: `${name}${level === 'PROVINCE' && !name.endsWith('市') ? provincial : usual}`,
     kind: 'DEPARTMENT',
     areaCode: code,
     parentId: own.id,
@@ -100,13 +102,16 @@ export async function fillOnce(ctx: Context): Promise<void> {
  * prefecture and county, a 便民服务中心 for each township, a 便民服务站 for each village. They stand below the top organisation, so that one security
  * administrator grants the posts of both trees. Idempotent; agencies that exist are kept, also those outside the served area.
  */
-export async function seed(ctx: Context): Promise<void> {
+export const seed = (ctx: Context): Promise<void> => createAgencies(ctx)
+
+/** As `seed`. @param within code of a part of the served area; by default all of it */
+export async function createAgencies(ctx: Context, within?: string): Promise<void> {
   const top = await ctx.find(
     sql<{ path: string; areaCode: string }>`select path, area_code from organisations.organisation where parent_id is null`,
   )
   if (top === undefined) return
   const areas = await ctx.query(sql<Area>`
-    select code, short_name as name, level, above from areas.area where ${top.areaCode} = any(above || code) order by code`)
+    select code, short_name as name, level, above from areas.area where ${within ?? top.areaCode} = any(above || code) order by code`)
   if (areas.length === 0) return
   const rows = areas.flatMap((area) => agenciesOf(area, top))
   const agencies = rows.map(({ matter: _matter, ...agency }) => ({ ...agency, county: agency.areaCode.slice(0, 6) }))

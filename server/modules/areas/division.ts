@@ -31,6 +31,9 @@ const groupings: Readonly<Record<string, string>> = {
   自治区直辖县级行政区划: '直辖县（市）',
 }
 
+/** Whether a 12-digit code is one of those rows: a statistical level without a government. Source: GB/T 2260. */
+export const isGrouping = (code: string): boolean => /^((11|12|31|50)0[12]|\d\d90)0{8}$/.test(code)
+
 const pad = (code: string): string => code.padEnd(12, '0')
 
 /** The rows whose code starts with `prefix`. Each list is sorted by code, so only that range is decoded. */

@@ -5,9 +5,10 @@ import { putAreas } from './seed.ts'
 import { tables } from './tables.ts'
 
 export { byName, shortName, spell, spellPerson } from './names.ts'
-export { type Division, readDivisions } from './division.ts'
+export { type Division, isGrouping, readDivisions } from './division.ts'
 export { putAreas }
-export { areaNames, listLevel, prefixOf } from './read.ts'
+export { actsAsCounty, areaNames, listLevel, prefixOf } from './read.ts'
+export { saveArea } from './save.ts'
 
 export const areas: Module = {
   name: 'areas',

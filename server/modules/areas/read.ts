@@ -108,3 +108,8 @@ export async function areaNames(ctx: Context, codes: readonly string[]): Promise
 
 /** The digits with which the code of an area and the codes of all below it begin: 532530 for 532530000000. */
 export const prefixOf = (code: string): string => code.replace(/(0{10}|0{8}|0{6}|0{3})$/, '')
+
+/** SQL: the area is a county, or a city without counties (东莞), which does a county's work itself. @param alias of `areas.area` */
+export const actsAsCounty = (alias: string): RawBuilder<boolean> => sql<boolean>`(${sql.ref(`${alias}.level`)} = 'COUNTY'
+  or (${sql.ref(`${alias}.level`)} = 'PREFECTURE'
+    and exists (select from areas.area town where town.parent_code = ${sql.ref(`${alias}.code`)} and town.level = 'TOWNSHIP')))`

@@ -24,8 +24,14 @@ export const isLocal = async (ctx: Context, { id }: Node): Promise<boolean> =>
 /** @throws DomainError INVALID */
 export async function refuseUnlessLocal(ctx: Context, node: Node): Promise<void> {
   if (await isLocal(ctx, node)) return
-  const en = 'The party organisation of a community, village or township begins this; please ask them.'
-  throw wrong('INVALID', 'body.procedure', '这件事由社区（村）或乡镇党组织发起，请找他们。', en)
+  const en =
+    'The party organisation of a community, village or township begins this. If yours is one, ask your superior to correct its area and sector.'
+  throw wrong(
+    'INVALID',
+    'body.procedure',
+    '这件事由社区（村）或乡镇党组织发起。本组织就是的，请上级在“更正基本信息”中核对行政区划和所属领域。',
+    en,
+  )
 }
 
 const local = procedures.filter((defined) => defined.local).map(({ code }) => code)

@@ -1,6 +1,6 @@
 /** Cases that wait at an agency without staff: they move to the next staffed office, or the top administrators get a task. */
 import { isStaffed, type Office, receiverOf } from '#agencies'
-import { holds } from '#contract/roles'
+import { isTopAdministrator } from '#organisations'
 import { type Context, type Job, sql, type Task } from '#platform'
 
 /** SQL: `from` and `where` for the open turns `t` that no post at their agency `g` can take, unless another office has the same side in hand. */
@@ -56,7 +56,7 @@ export const moveStranded: Job = {
 /** One task for the top administrators while cases wait at agencies without staff. */
 export async function staffingTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
-  if (post === null || post.node.parentId !== null || !holds(post.role, 'manage:installation', true)) return []
+  if (post === null || !isTopAdministrator(post)) return []
   const offices = await ctx.query(sql<{ name: string; count: number; since: string }>`
     select g.name, count(distinct t.case_id)::int as count, min(t.since)::text as since ${stranded} group by g.id order by count desc, g.path`)
   if (offices.length === 0) return []

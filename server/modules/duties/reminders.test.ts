@@ -177,7 +177,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
     const [{ path, authorization, body } = { path: '', authorization: '', body: Buffer.alloc(0) }] = service.posted
     expect([path, authorization.includes(`k=${pushKey}`)]).toEqual(['/fcm/send/one', true])
     expect(browser.open(body)).toEqual({
-      title: { zh: '一公里', en: 'Yigongli' },
+      title: { zh: '消息提醒', en: 'Notification' },
       body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
       href: '/notices',
     })

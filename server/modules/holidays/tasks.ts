@@ -1,5 +1,5 @@
 /** Reminds the top administrators of years that have no holiday schedule. */
-import { holds } from '#contract/roles'
+import { isTopAdministrator } from '#organisations'
 import type { Context, TasksOf } from '#platform'
 import { dayOf, isPublished } from '#rules'
 
@@ -12,7 +12,7 @@ export function missingHolidayYears(ctx: Pick<Context, 'now'>): number[] {
 
 export const holidayTasks: TasksOf = async (ctx) => {
   const { post } = ctx.caller
-  if (post === null || post.node.parentId !== null || !holds(post.role, 'manage:installation', true)) return []
+  if (post === null || !isTopAdministrator(post)) return []
   return missingHolidayYears(ctx).map((year) => ({
     key: `holidays ${year}`,
     kind: 'holidays.enter',

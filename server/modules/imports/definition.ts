@@ -14,6 +14,8 @@ export interface ImportField {
   required?: boolean
   /** Shown in the template and beside the column mapping. */
   hint?: Words
+  /** What new records get when a sheet lacks this column. It is said once for the file, so that it does not bury the rows' own warnings. */
+  whenAbsent?: Words
   /** The accepted values, for the template's drop-down list and for corrections. */
   options?: readonly string[]
   /** Identity and mobile numbers, which are masked in the stored result once the import has run. */
@@ -44,6 +46,8 @@ export interface ImportFormat<Value> {
   parse(row: SourceRow, today: string): ParsedRow<Value>
   /** The natural key of a record. A later row with the same key fails as a duplicate. */
   keyOf(value: Value): string
+  /** The remedy for a duplicate, where the key is not obvious. */
+  duplicateHint?: Words
 }
 
 /** One import of one file. `ctx` acts as the person who imports, in the post they uploaded it in. */
@@ -85,6 +89,4 @@ export interface ImportDefinition<Value = unknown, Undo = unknown> {
   finish?(ctx: Context, run: ImportRun): Promise<{ message: Words; href?: string } | undefined>
   /** Takes rows back, the last batch first. @returns per row null, or why it must stay (it was used or changed since) */
   undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promise<(Words | null)[]>
-  /** Called once after the last batch of `undo`. */
-  finishUndo?(ctx: Context, run: ImportRun): Promise<void>
 }

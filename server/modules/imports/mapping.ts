@@ -68,6 +68,15 @@ function validateMapping(fields: readonly ImportField[], sheets: readonly Import
   return mapped
 }
 
+function listAbsentColumns(fields: readonly ImportField[], sheets: readonly ImportSheet[]): Layout['notices'] {
+  return fields.flatMap(({ key, heading, whenAbsent }) =>
+    whenAbsent !== undefined &&
+    sheets.some(({ used, columns, defaults }) => used && !defaults[key] && columns.every(({ field }) => field !== key))
+      ? { zh: `没有“${heading.zh}”列的工作表，${whenAbsent.zh}。`, en: `In sheets without the column “${heading.en}”, ${whenAbsent.en}.` }
+      : [],
+  )
+}
+
 function assertRowCount(rows: number, maxRows = Infinity): void {
   if (rows === 0)
     throw wrong(
@@ -155,7 +164,7 @@ export async function putMapping(within: Within, services: Services, id: string,
         values (${id}, ${seq}, ${sheet}, ${rowCount}, 'unchecked', ${edited}, ${secrets.seal(packed)})`)
     }
     ctx.happened('imports.mapping.confirmed', node, record.id)
-    const layout: Layout = { sheets, notices: notices.map(({ message }) => message) }
+    const layout: Layout = { sheets, notices: [...listAbsentColumns(fields, sheets), ...notices.map(({ message }) => message)] }
     const changes = { state: 'CHECKING' as const, version: version + 1, layoutSealed: sealJson(secrets, layout) }
     return toDetail(ctx, services, await startStep(ctx, record, changes))
   })

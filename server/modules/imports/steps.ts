@@ -32,12 +32,12 @@ export class CheckPass {
   }
 }
 
-function duplicateMessage({ sheets }: Step, sheet: number, first: NonNullable<RowKey['duplicateOf']>): Words {
+function duplicateMessage({ sheets, format: { duplicateHint } }: Step, sheet: number, first: NonNullable<RowKey['duplicateOf']>): Words {
   const { name } = sheetAt(sheets, first.sheet)
   const [zh, en] = first.sheet === sheet ? ['', ''] : [`工作表“${name}”`, ` of sheet “${name}”`]
   return {
-    zh: `与${zh}第${first.line}行重复。请修改本行，或跳过其中一行。`,
-    en: `Duplicate of row ${first.line}${en}. Correct this row, or skip one of the two.`,
+    zh: `与${zh}第${first.line}行重复。${duplicateHint?.zh ?? '请修改本行，或跳过其中一行。'}`,
+    en: `Duplicate of row ${first.line}${en}. ${duplicateHint?.en ?? 'Correct this row, or skip one of the two.'}`,
   }
 }
 
@@ -130,7 +130,6 @@ export async function undoBatch(step: Step): Promise<void> {
   await lockKind(step)
   const waiting = (await listChunks(ctx, record.id)).filter(({ phase }) => phase === 'undoing')
   if (waiting.length === 0) {
-    await definition.finishUndo?.(ctx, run)
     await updateProgress(ctx, record, { state: 'UNDONE', nextStep: null })
     return
   }

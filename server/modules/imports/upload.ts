@@ -9,6 +9,7 @@ import { definitions } from './kinds/index.ts'
 import type { ReadInput, ReadOutput, SheetHead } from './readFile.worker.ts'
 import { authorizeImport, getOwnImport, type ImportRecord, type Layout, toDetail } from './records.ts'
 import { maskNumber } from './rows.ts'
+import { findReasonToSkip } from './spreadsheet/notices.ts'
 import { proposeMapping, summarizeSheets } from './spreadsheet/tables.ts'
 import { guideSheet } from './workbooks.ts'
 import { runInWorker } from './worker.ts'
@@ -24,10 +25,7 @@ interface Upload {
   fileName: string
 }
 
-const notes = {
-  guide: { zh: '模板自带的填写说明，无需导入。', en: 'The guide of the template; it has no data.' },
-  hidden: { zh: '此工作表在文件中已隐藏。', en: 'This sheet is hidden in the file.' },
-}
+const guideNote = { zh: '模板自带的填写说明，无需导入。', en: 'The guide of the template; it has no data.' }
 
 function describeSheet({ head, isGuide, rowCount, filled }: SheetHead, fields: readonly ImportField[]): ImportSheet {
   const workbook = { sheets: [head] }
@@ -44,7 +42,7 @@ function describeSheet({ head, isGuide, rowCount, filled }: SheetHead, fields: r
   return {
     name: head.name,
     used: mapping.use && rows > 0,
-    note: isGuide ? notes.guide : head.hidden ? notes.hidden : null,
+    note: isGuide ? guideNote : (findReasonToSkip(head) ?? null),
     rows,
     header: { firstLine: mapping.firstLine, lastLine: mapping.lastLine },
     columns,

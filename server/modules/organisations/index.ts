@@ -28,7 +28,7 @@ export { seatElected, whyNoElection } from './elected.ts'
 export { factsAfter, factsOf, type OrganisationFacts } from './facts.ts'
 export { type Elected, provideOffices, seatGuests } from './seated.ts'
 export { search as searchOrganisations } from './search.ts'
-export { assertTopOrganisation } from './top.ts'
+export { assertTopOrganisation, isTopAdministrator } from './top.ts'
 export { another, isSeated, type Other, whoElse } from './whoElse.ts'
 export { endSeats, findTerm, rolesOf, type SeatHeld, seatsOf, setSeats, type TermHeld, termYears } from './terms.ts'
 

@@ -1,5 +1,6 @@
 /** The top organisation: the root of the tree, whose administrators configure the installation. */
-import { cannot, type Node } from '#platform'
+import { holds } from '#contract/roles'
+import { cannot, type Node, type Post } from '#platform'
 
 /** @throws DomainError KIND_NOT_APPLICABLE when the node has a superior */
 export function assertTopOrganisation(node: Pick<Node, 'parentId'>): void {
@@ -10,3 +11,6 @@ export function assertTopOrganisation(node: Pick<Node, 'parentId'>): void {
     'This setting applies to the whole installation. Ask an administrator of the top organisation.',
   )
 }
+
+/** Whether a post administers the whole installation. */
+export const isTopAdministrator = ({ node, role }: Post): boolean => node.parentId === null && holds(role, 'manage:installation', true)

@@ -48,7 +48,9 @@ const before = (due: Clock['due']): string =>
 const basisOf = ({ parts, basis }: Item): string => (parts.length > 0 ? '见各事项的办事指南' : basis.map((one) => cited(one).zh).join(''))
 
 const feesOf = ({ fees, parts }: Item): string =>
-  fees.map(({ name, fen, basis }) => `${parts.length > 0 ? name.zh : ''}${inYuan(fen)}，依据${cited(basis).zh}`).join('\n') || '不收费'
+  fees
+    .map(({ name, fen, basis, rates }) => `${parts.length > 0 ? name.zh : ''}${rates ?? inYuan(fen)}，依据${cited(basis).zh}`)
+    .join('\n') || '不收费'
 
 /** Who does it, by when, and what it costs. */
 const terms = ({ item, said, clocks, decider }: Then): Fact[] => [

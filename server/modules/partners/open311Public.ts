@@ -1,4 +1,5 @@
 /** GeoReport v2 without a key. Reports are read by `readPublic` alone, and filtered only by what it says. */
+import { actsAsCounty } from '#areas'
 import type * as contract from '#contract/georeport'
 import type { QueryOf } from '#contract/operation'
 import { type Context, DomainError, isId, sql, wrong } from '#platform'
@@ -19,7 +20,7 @@ export const startOf = (day: string) => `${day}T00:00:00+08:00`
 /** @throws DomainError INVALID, NOT_FOUND */
 export async function countyOf(ctx: Context, { jurisdiction_id: county }: { jurisdiction_id?: string | undefined }): Promise<string> {
   if (!county) throw missing('jurisdiction_id')
-  if (await ctx.find(sql`select from areas.area where code = ${`${county}000000`} and level = 'COUNTY'`)) return county
+  if (await ctx.find(sql`select from areas.area where code = ${`${county}000000`} and ${actsAsCounty('area')}`)) return county
   throw unknown('jurisdiction_id')
 }
 

@@ -1,6 +1,7 @@
 /** What is public of reports, to take away: CSV, GeoJSON, their dictionary, and RSS. */
 import { setImmediate as others } from 'node:timers/promises'
 import { stringify } from 'csv-stringify/sync'
+import { actsAsCounty } from '#areas'
 import { numberInParts } from '#contract/cases'
 import * as contract from '#contract/partners'
 import { handle, type Handled, sql } from '#platform'
@@ -82,7 +83,7 @@ export const openData: Handled[] = [
   handle(
     contract.getOpenData,
     async (ctx, { params: { county, month, ending }, answer }) => {
-      await ctx.get(sql`select from areas.area where code = ${`${county}000000`} and level = 'COUNTY'`)
+      await ctx.get(sql`select from areas.area where code = ${`${county}000000`} and ${actsAsCounty('area')}`)
       const rows = await readPublic(ctx, sql`r.county = ${county} and ${isOfMonth(ctx, month)}`, mostRows)
       const name = `reports-${county}-${month}.${ending}`
       if (ending === 'csv')

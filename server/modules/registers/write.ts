@@ -349,12 +349,20 @@ export async function undoRows(
 ): Promise<{ undone: Set<string>; kept: number }> {
   const chosen = entryIds === undefined ? sql`true` : sql`id = any(${entryIds}::uuid[])`
   await writingOf(ctx, register)
-  const rows = await ctx.query(sql<Stored & { path: string; latest: boolean; was: { answers: Answers; until: string | null } | null }>`
-    select ${stored}, path, latest, (select jsonb_build_object('answers', b.answers, 'until', b.until_on) from registers.entry b
+  const rows = await ctx.query(sql<Stored & { path: string; was: { answers: Answers; until: string | null } | null }>`
+    select ${stored}, path, (select jsonb_build_object('answers', b.answers, 'until', b.until_on) from registers.entry b
         where b.county = e.county and b.id = e.id and b.version < e.version and b.batch_id is distinct from e.batch_id order by b.version desc limit 1) as was
-    from registers.entry e where batch_id = ${batchId} and ${chosen} and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)} order by id for update`)
+    from registers.entry e where batch_id = ${batchId} and ${chosen} and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)} order by id, version for update`)
   if (rows.length === 0) return { undone: new Set(), kept: 0 }
-  const back = rows.filter(({ latest }) => latest)
+  const latest = await ctx.query(
+    sql<Stored>`select ${stored} from registers.entry where latest and id = any(${rows.map(({ id }) => id)}::uuid[])`,
+  )
+  const written = new Map(rows.map((row) => [row.id, row]))
+  // Compared by content, because undoing a later sheet adds a version that says the same.
+  const back = latest.flatMap((now) => {
+    const row = written.get(now.id)
+    return row !== undefined && !now.gone && isDeepStrictEqual([now.answers, now.until], [row.answers, row.until]) ? { ...row, ...now } : []
+  })
   await write(
     ctx,
     services,
@@ -370,5 +378,5 @@ export async function undoRows(
   )
   ctx.happened('registers.sheet.takenBack', node, batchId, { person: null, rows: back.length, data: { register: register.code } })
   // A sheet that was sent in parts, or once more, has written some of them twice.
-  return { undone: new Set(back.map(({ id }) => id)), kept: new Set(rows.map(({ id }) => id)).size - back.length }
+  return { undone: new Set(back.map(({ id }) => id)), kept: written.size - back.length }
 }

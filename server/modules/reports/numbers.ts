@@ -1,4 +1,5 @@
 /** Response, resolution and satisfaction. Each count is one condition, which also lists what was counted. Source: domain.md §5.3. */
+import { actsAsCounty } from '#areas'
 import { type countReports, reportCounts } from '#contract/dispatch'
 import type { ReturnsOf } from '#contract/operation'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
@@ -39,7 +40,7 @@ export async function count(ctx: Context, node: Node, month: string | undefined)
   const stem = node.county.replace(/(00)+$/, '')
   const among =
     node.kind === 'LOCAL_COMMITTEE' || (await isCentre(ctx, node))
-      ? sql`r.county = any(array(select left(code, 6) from areas.area where level = 'COUNTY' and starts_with(code, ${stem})))`
+      ? sql`r.county = any(array(select left(code, 6) from areas.area where ${actsAsCounty('area')} and starts_with(code, ${stem})))`
       : sql`r.county = ${node.county} and ${await seenFrom(ctx, node)}`
   const counted = countedAs(ctx.now)
   const each = reportCounts.map((name) => sql`${sql.lit(name)}, count(*) filter (where ${counted[name]})`)

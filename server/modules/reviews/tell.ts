@@ -12,7 +12,7 @@ const told = {
     href: () => '/reviews',
   },
   lost: {
-    title: { zh: '票箱断过电：请打开一次一公里，票会自动重投', en: 'The ballot box lost its power: open Yigongli once' },
+    title: { zh: '票箱断过电：请打开一次本平台，票会自动重投', en: 'The ballot box lost its power: open the app once' },
     body: {
       zh: '您投的票还封存在您的手机上，打开后自动重新投进票箱，不用再选。',
       en: 'Your ballot is still sealed on your phone and goes into the new box by itself; there is nothing to choose again.',

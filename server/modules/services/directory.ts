@@ -1,5 +1,6 @@
 /** The top administrators' view of the agencies: their staff, where their cases go, and whether the services are ready. */
 import { isStaffed, receiverOf, staffOf } from '#agencies'
+import { actsAsCounty } from '#areas'
 import { agenciesWithStranded } from '#cases'
 import type * as contract from '#contract/directory'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
@@ -42,7 +43,7 @@ export async function listDirectory(
 /** SQL: whether every area of a level has an office for general matters whose cases reach staff. */
 const allHaveReceiver = (level: 'COUNTY' | 'TOWNSHIP') => {
   const offices = sql`
-    from agencies.charge general join areas.area area on area.code = general.area_code where general.matter = 'ANY' and area.level = ${level}`
+    from agencies.charge general join areas.area area on area.code = general.area_code where general.matter = 'ANY' and ${level === 'COUNTY' ? actsAsCounty('area') : sql`area.level = ${level}`}`
   return sql`exists (select ${offices}) and not exists (select ${offices} and not exists (${receiverOf(sql`general.agency_id`)}))`
 }
 

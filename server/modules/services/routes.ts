@@ -44,7 +44,7 @@ export const routes = (services: Services): Handled[] => [
   }),
   handle(directory.putItem, (ctx, { node, params, body }) => {
     assertTopOrganisation(node)
-    return putItem(ctx, services, node, params.code, body)
+    return putItem(ctx, services, node, params.code.replace(/^service\./, ''), body)
   }),
   handle(directory.confirmCatalogue, (ctx, { node }) => {
     assertTopOrganisation(node)

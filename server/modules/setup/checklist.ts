@@ -1,10 +1,10 @@
 /** The go-live checklist, computed from the records each time it is read. */
 import { areaNames } from '#areas'
 import type { ReturnsOf } from '#contract/operation'
-import { holds } from '#contract/roles'
 import { administratorRoles, type getChecklist as operation } from '#contract/setup'
-import { type Context, type Node, type Services, sql, type Task } from '#platform'
-import { heldToday, listChecks } from './checks.ts'
+import { isTopAdministrator } from '#organisations'
+import { type Context, heldToday, type Node, type Services, sql, type Task } from '#platform'
+import { listChecks } from './checks.ts'
 
 type Checklist = ReturnsOf<typeof operation>
 
@@ -39,7 +39,7 @@ export async function finishSetup(ctx: Context, top: Node): Promise<void> {
 /** The task of finishing the wizard, for top administrators. */
 export async function listTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
-  if (post === null || post.node.parentId !== null || !holds(post.role, 'manage:installation', true)) return []
+  if (post === null || !isTopAdministrator(post)) return []
   if ((await ctx.find(sql`select from setup.installation where in_progress`)) === undefined) return []
   return [
     {

@@ -1,13 +1,10 @@
 /** The items of the go-live checklist. */
 import type { ChecklistItem } from '#contract/setup'
 import { missingHolidayYears } from '#holidays'
-import { type Context, type Node, type Services, sql } from '#platform'
+import { type Context, heldToday, type Node, type Services, sql } from '#platform'
 import { countUnconfirmedDefaults } from '#provisions'
 import { getServiceReadiness } from '#services'
 import { getSmsStatus } from '#sms'
-
-/** SQL: the post `p` is held today. */
-export const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 
 type Rule = readonly [applies: boolean, state: ChecklistItem['state'], zh: string, en: string]
 
@@ -18,8 +15,8 @@ function item(key: ChecklistItem['key'], done: ChecklistItem['detail'], ...gaps:
 }
 
 async function checkRecords(ctx: Context): Promise<ChecklistItem[]> {
-  const { below, branches, empty, unled, members } = await ctx.get(sql<
-    Record<'below' | 'branches' | 'empty' | 'unled' | 'members', number>
+  const { below, branches, empty, unled, unmanaged, unplaced, members } = await ctx.get(sql<
+    Record<'below' | 'branches' | 'empty' | 'unled' | 'unmanaged' | 'unplaced' | 'members', number>
   >`
     with branch as (select id from organisations.organisation where dissolved_on is null and kind in ('BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH')),
       roster as (select organisation_id, count(*) as size from members.member where membership in ('NORMAL', 'SUSPENDED') group by 1)
@@ -27,12 +24,23 @@ async function checkRecords(ctx: Context): Promise<ChecklistItem[]> {
       (select count(*)::int from branch) as branches, (select coalesce(sum(size), 0)::int from roster) as members,
       (select count(*)::int from branch b where not exists (select from roster r where r.organisation_id = b.id)) as empty,
       (select count(*)::int from branch b
-        where not exists (select from platform.post p where p.node_id = b.id and p.role = 'BRANCH_SECRETARY' and ${heldToday})) as unled`)
+        where not exists (select from platform.post p where p.node_id = b.id and p.role = 'BRANCH_SECRETARY' and ${heldToday})) as unled,
+      (select count(*)::int from organisations.organisation o
+        where dissolved_on is null and parent_id is not null and kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')
+          and not exists (select from platform.post p where p.node_id = o.id and p.role = 'COMMITTEE_ADMIN' and ${heldToday})) as unmanaged,
+      (select count(*)::int from organisations.organisation
+        where dissolved_on is null and area_code like '%000' and short_name ~ '(村|社区)党?(支部|总支部?|委)$') as unplaced`)
   return [
     item(
       'organisations',
       { zh: `已有下级党组织 ${below} 个，其中党支部 ${branches} 个。`, en: `Organisations: ${below}, of which branches: ${branches}.` },
       [branches === 0, 'MISSING', '暂无党支部，请导入党组织。', 'There is no branch yet. Import the organisations.'],
+      [
+        unplaced > 0,
+        'ADVISED',
+        `${unplaced} 个村（社区）党组织的行政区划未选到村（社区），请更正后重新导入。`,
+        `Village or community organisations without their village as area: ${unplaced}. Correct the list and import it again.`,
+      ],
     ),
     item(
       'members',
@@ -55,29 +63,48 @@ async function checkRecords(ctx: Context): Promise<ChecklistItem[]> {
         'No branch has a secretary. After the roster import, the security administrator approves the post batch.',
       ],
       [unled > 0, 'ADVISED', `还有 ${unled} 个党支部没有书记账号。`, `Branches without a secretary: ${unled}.`],
+      [
+        unmanaged > 0,
+        'ADVISED',
+        `还有 ${unmanaged} 个党（工）委没有党委管理员，请导入岗位表。`,
+        `Committees without an administrator: ${unmanaged}. Import a list of posts.`,
+      ],
     ),
   ]
 }
 
-async function checkServices(ctx: Context): Promise<ChecklistItem[]> {
+async function checkServices(ctx: Context, top: Node): Promise<ChecklistItem[]> {
   const { agencies, staffedAgencies: staffed, items, ...ready } = await getServiceReadiness(ctx)
+  const hasBounds = top.county.endsWith('0000') || (await ctx.find(sql`select from agencies.served_bounds limit 1`)) !== undefined
   return [
     item(
       'agencies',
       { zh: `${agencies} 个机构中，${staffed} 个已有工作人员。`, en: `Agencies with staff: ${staffed} of ${agencies}.` },
-      [staffed === 0, 'MISSING', '各机构均无工作人员，办件和随手拍无人受理。', 'No agency has staff, so no case or report is handled.'],
+      // A sector committee need not serve residents.
+      [
+        staffed === 0,
+        top.kind === 'LOCAL_COMMITTEE' ? 'MISSING' : 'ADVISED',
+        '各机构均无工作人员，办件和随手拍无人受理。',
+        'No agency has staff, so no case or report is handled.',
+      ],
       [
         !ready.reportsHaveReceiver || !ready.applicationsHaveReceiver,
         'ADVISED',
         '部分地区的办件或随手拍无人受理，请为政务服务管理局添加工作人员。',
         'Some cases or reports have no receiver. Add staff to the government services bureau.',
       ],
+      [
+        !hasBounds,
+        'ADVISED',
+        '随手拍的定位范围仍是全省，请在“机构管理 › 服务范围”中填写本地经纬度。',
+        'Reports may still be located anywhere in the province. Enter the coordinates of the served area.',
+      ],
     ),
     item('catalogue', { zh: `在用事项 ${items} 项。`, en: `Items in use: ${items}.` }, [
-      !ready.catalogueAmended && !ready.catalogueConfirmed,
+      !ready.catalogueConfirmed,
       'ADVISED',
-      `自带的 ${items} 项事项尚未核对。`,
-      `The ${items} built-in items have not been reviewed.`,
+      `在用事项 ${items} 项，含平台自带的事项。请在“事项管理”中核对后点“确认目录”。`,
+      `Items in use, built-in ones included: ${items}. Review them and confirm the catalogue.`,
     ]),
   ]
 }
@@ -85,6 +112,10 @@ async function checkServices(ctx: Context): Promise<ChecklistItem[]> {
 /** @param roles the roles of today's administrators of the top organisation */
 export async function listChecks(ctx: Context, services: Services, top: Node, roles: readonly string[]): Promise<ChecklistItem[]> {
   const sms = await getSmsStatus(ctx, services)
+  const { withoutCode } = await ctx.get(sql<{ withoutCode: number }>`
+    select count(distinct a.id)::int as without_code from platform.post p join platform.account a on a.id = p.account_id
+    where not ${sms.configured}::boolean and p.role <> 'MEMBER' and ${heldToday} and a.password_hash is null
+      and not exists (select from activation.code c where c.person_id = coalesce(a.subject_id, a.id) and c.expires_at > platform.now())`)
   const years = missingHolidayYears(ctx)
   const defaults = await countUnconfirmedDefaults(ctx, top)
   return [
@@ -103,15 +134,21 @@ export async function listChecks(ctx: Context, services: Services, top: Node, ro
       'sms',
       { zh: '短信已配置，测试短信发送成功。', en: 'SMS is configured and the test message was accepted.' },
       [
+        withoutCode > 0,
+        'MISSING',
+        `${withoutCode} 名任职人员还无法登录。请配置短信，或为其打印激活码。`,
+        `Post holders who cannot sign in yet: ${withoutCode}. Configure SMS, or print activation codes.`,
+      ],
+      [
         !sms.configured,
         'ADVISED',
-        '尚未配置短信，只能用激活码和密码登录。',
-        'SMS is not configured; people sign in with activation codes and passwords.',
+        '尚未配置短信，党员和工作人员用激活码和密码登录，群众暂不能注册。',
+        'SMS is not configured; members and staff use activation codes and passwords, and residents cannot register.',
       ],
       [!sms.lastTestAccepted, 'ADVISED', '短信已配置，请发送一条测试短信。', 'SMS is configured. Send a test message.'],
     ),
     ...(await checkRecords(ctx)),
-    ...(await checkServices(ctx)),
+    ...(await checkServices(ctx, top)),
     item('holidays', { zh: '节假日安排已录入。', en: 'The holidays are entered.' }, [
       years.length > 0,
       'ADVISED',

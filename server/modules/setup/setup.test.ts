@@ -42,7 +42,15 @@ test('the link sets up a county of another province once, and the checklist show
   const admin = await app.signIn('ORG_DEPARTMENT', top ?? '')
   const { items, finished } = await admin.call(contract.getChecklist, { params })
   expect(finished).toBe(false)
-  expect(items.filter(({ state }) => state === 'MISSING').map(({ key }) => key)).toEqual(['organisations', 'members', 'posts', 'agencies'])
+  // The administrator whom this test added has neither a password nor an activation code.
+  expect(items.find(({ key }) => key === 'sms')?.detail.en).toContain('cannot sign in yet: 1.')
+  expect(items.filter(({ state }) => state === 'MISSING').map(({ key }) => key)).toEqual([
+    'sms',
+    'organisations',
+    'members',
+    'posts',
+    'agencies',
+  ])
 
   expect((await admin.refusal(contract.putLogo, { params, body: Buffer.from('not a picture') })).code).toBe('FILE_NOT_READABLE')
   const picture = await sharp({ create: { width: 600, height: 300, channels: 3, background: '#c8161d' } })

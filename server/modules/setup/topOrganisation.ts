@@ -2,9 +2,8 @@
 import { hash } from 'node:crypto'
 import { agencies } from '#agencies'
 import { putAreas } from '#areas'
-import { addOrganisations, type NewOrganisation, pathUnder } from '#organisations'
+import { addOrganisations, type NewOrganisation, pathUnder, toFounding } from '#organisations'
 import { type Context, idOf, type Services, sql, wrong } from '#platform'
-import { dayOf } from '#rules'
 
 export type TopOrganisation = Pick<NewOrganisation, 'nameFull' | 'shortName' | 'kind' | 'sector' | 'areaCode'>
 
@@ -28,7 +27,7 @@ export async function createTopOrganisation(ctx: Context, services: Services, to
     parentId: null,
     path: pathUnder('', id),
     county: top.areaCode.slice(0, 6),
-    establishedOn: dayOf(ctx.now),
+    ...toFounding(null),
   }
   await addOrganisations(ctx, [organisation])
   await agencies.seed?.(ctx, services)

@@ -1,7 +1,7 @@
 /** SMS 短信: provider settings, test messages and the delivery log. */
-import { holds } from '#contract/roles'
 import { smsDeliveries, smsOutcomes, smsProviders } from '#contract/sms'
 import { smsTemplates } from '#contract/smstemplates'
+import { isTopAdministrator } from '#organisations'
 import type { Context, Module, TasksOf } from '#platform'
 import { dayOf } from '#rules'
 import { deleteOldEntries, findFault, findLastTest } from './log.ts'
@@ -19,7 +19,7 @@ export async function getSmsStatus(ctx: Context, keys: Keys): Promise<{ configur
 
 const tasks: TasksOf = async (ctx) => {
   const { post } = ctx.caller
-  if (post === null || post.node.parentId !== null || !holds(post.role, 'manage:installation', true)) return []
+  if (post === null || !isTopAdministrator(post)) return []
   const fault = await findFault(ctx)
   if (fault === undefined) return []
   return [

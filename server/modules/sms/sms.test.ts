@@ -141,7 +141,7 @@ describe('an own gateway', () => {
     const gateway = createSmsGateway({ ...app.house.services, pool: app.house.jobsPool, smsUrl: `${mock.settings.endpoint}/send?token=1` })
     const message = { ...smsContent('DIGEST', { count: '2' }), id: randomUUID() }
     expect(await gateway.send(phone, message.text, message)).toBe('ACCEPTED')
-    expect(mock.messages).toMatchObject([{ phone, text: '【一公里】您有2条新提醒，请打开“一公里”查看。' }])
+    expect(mock.messages).toMatchObject([{ phone, text: '【一公里】您有2条新提醒，请登录平台查看。' }])
     expect(mock.requests[0]?.url.search).toBe('?token=1')
   })
 

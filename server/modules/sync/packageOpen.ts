@@ -90,7 +90,7 @@ const refusal = (code: string, zh: string, en: string) => new DomainError(code, 
 
 const notAPackage = () =>
   new DomainError('INVALID', {
-    fields: [{ path: 'body.sealed', message: '这不是一公里的交接包，请核对文件 / this is not a package of this platform; check the file' }],
+    fields: [{ path: 'body.sealed', message: '这不是本平台的交接包，请核对文件 / this is not a package of this platform; check the file' }],
   })
 const forAnother = () =>
   refusal(

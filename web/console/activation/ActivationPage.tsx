@@ -60,6 +60,7 @@ const columnsOf = (t: typeof word, { language, chosen, setChosen, action, issue,
       <>
         <Mark tone={tones[person.state]}>{t(activationStates.words[person.state])}</Mark>
         {person.needsApproval && canGetCode(person) && <span className="tag">{t('activation.needsApproval')}</span>}
+        {!person.inReach && person.state !== 'IN_USE' && <div className="quiet">{t('activation.outOfReach')}</div>}
         {person.state === 'ISSUED' && person.expiresAt !== null && (
           <div className="quiet">{t('activation.issuedBy', { name: person.issuedByName, at: showMoment(person.expiresAt, language) })}</div>
         )}

@@ -1,14 +1,13 @@
 /** Adds a department, or changes the name, contact data and matters of an agency. */
 import { Select } from 'antd'
-import { useState } from 'react'
 import { matters } from '#contract/agencies'
-import { searchAreas } from '#contract/areas'
 import { type listDirectory, putAgency } from '#contract/directory'
 import type { ReturnsOf } from '#contract/operation'
 import { useT } from '../../shared/i18n.ts'
-import { useAction, useOperation } from '../../shared/query.ts'
+import { useAction } from '../../shared/query.ts'
 import { useDraft } from '../field/draft.ts'
 import { Form } from '../field/Form.tsx'
+import { AreaSelect } from './AreaSelect.tsx'
 
 interface AgencyFormProps {
   organisationId: string
@@ -22,9 +21,6 @@ interface AgencyFormProps {
 export function AgencyForm({ organisationId, id, area, agency, onClose }: AgencyFormProps) {
   const t = useT()
   const saving = useAction(putAgency)
-  const [search, setSearch] = useState('')
-  const q = search.trim().slice(0, 40)
-  const found = useOperation(searchAreas, { query: { q, within: area.code } }, { keep: true, enabled: q !== '' }).data?.items ?? []
   const { name = '', address = '', phone = '', hours = '', matters: own = [], version } = agency ?? {}
   const draft = useDraft(`agency.${id}`, {
     name,
@@ -36,13 +32,10 @@ export function AgencyForm({ organisationId, id, area, agency, onClose }: Agency
     version,
   })
   const areaSelect = (
-    <Select
-      labelInValue
+    <AreaSelect
+      within={area.code}
       disabled={agency !== undefined}
-      showSearch={{ filterOption: false, onSearch: setSearch }}
       value={draft.value.area}
-      options={found.map(({ code, shortName, trail }) => ({ value: code, label: `${trail.at(-1)?.name ?? ''} ${shortName}`.trim() }))}
-      notFoundContent={t('directory.areaHint')}
       onChange={({ value, label }) => draft.change({ area: { value, label } })}
     />
   )

@@ -14,6 +14,7 @@ import { ListPage } from '../list/ListPage.tsx'
 import { Mark } from '../list/Mark.tsx'
 import type { Column } from '../list/Rows.tsx'
 import { AgencyForm } from './AgencyForm.tsx'
+import { AreaForm } from './AreaForm.tsx'
 import { BoundsForm } from './BoundsForm.tsx'
 import './words.ts'
 
@@ -60,6 +61,7 @@ export function DirectoryPage() {
       adds={{ words: t('directory.add'), newId: () => newIdFor('agency') }}
       renderActs={(open) => (
         <>
+          <Button onClick={() => open('areas', 'yes')}>{t('directory.areas.title')}</Button>
           <Button onClick={() => open('bounds', 'yes')}>{t('directory.bounds.title')}</Button>
           <ImportButton kind="agencies" organisationId={organisationId} />
           <ImportButton kind="staff" organisationId={organisationId} />
@@ -74,6 +76,11 @@ export function DirectoryPage() {
           area !== null && {
             title: t('directory.add'),
             body: <AgencyForm organisationId={organisationId} id={id} area={area} onClose={() => open()} />,
+          },
+        areas: (_id, open) =>
+          area !== null && {
+            title: t('directory.areas.title'),
+            body: <AreaForm organisationId={organisationId} servedCode={area.code} onClose={() => open()} />,
           },
         bounds: (_id, open) =>
           area !== null && {

@@ -38,6 +38,7 @@ const relatedPages: Partial<Record<Step, readonly Page[]>> = {
 }
 
 const alertTypes = { DONE: 'success', ADVISED: 'info', MISSING: 'warning' } as const
+/** The other administrator approves posts on another device. */
 const refreshMilliseconds = 15_000
 
 function StepContent({ step, organisationId, checklist }: { step: Step; organisationId: string; checklist: Checklist }) {
@@ -72,7 +73,12 @@ export function SetupPage() {
         {(checklist) => {
           const itemOf = (each: Step) => checklist.items.find(({ key }) => key === each)
           const item = itemOf(step)
-          const isDone = (each: Step) => (each === 'checklist' ? checklist.finished : (itemOf(each)?.state ?? 'DONE') === 'DONE')
+          const isDone = (each: Step) =>
+            each === 'checklist'
+              ? checklist.finished
+              : each === 'administrators'
+                ? itemOf(each)?.state !== 'MISSING'
+                : (itemOf(each)?.state ?? 'DONE') === 'DONE'
           return (
             <Wizard step={step} isDone={isDone} onStep={open}>
               {item && <Alert role="status" type={alertTypes[item.state]} showIcon title={t(item.detail)} />}

@@ -57,6 +57,7 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
         wrong={wrong ?? (away && exact && !onSought ? asked.error?.message : undefined)}
         chosen={chosen}
         onOther={() => onChange(undefined)}
+        emptyText={served && t('mobile.floating.area.notServed', { name: served.shortName })}
         typed={q}
         onType={(typed) => {
           setQ(typed)

@@ -12,11 +12,13 @@ interface FinderProps {
   onOther: () => void
   typed: string
   onType: (typed: string) => void
+  /** Shown when the search finds nothing. */
+  emptyText?: string | undefined
   /** Nothing while it is not known. */
   finds: readonly { key: string; name: string; note: string; onChoose: () => void }[] | undefined
 }
 
-export function Finder({ label, hint, wrong, chosen, onOther, typed, onType, finds }: FinderProps) {
+export function Finder({ label, hint, wrong, chosen, onOther, typed, onType, emptyText, finds }: FinderProps) {
   const t = useT()
   if (chosen !== undefined) {
     return (
@@ -60,7 +62,7 @@ export function Finder({ label, hint, wrong, chosen, onOther, typed, onType, fin
           {finds.length === 0 && (
             <li>
               <p className="note" role="status">
-                {t('mobile.floating.area.none')}
+                {emptyText ?? t('mobile.floating.area.none')}
               </p>
             </li>
           )}

@@ -144,7 +144,9 @@ function useFacts({ fees, promised, statutory, links, trips, results, deliveries
   const t = useT()
   const say = useSay()
   const all = (some: Item['links']) => some.map(say).join(t('items.and'))
-  const charged = fees.map(({ name, fen, basis }) => t('items.charged', { name: say(name), yuan: fen / 100, law: say(cited(basis)) }))
+  const charged = fees.map(({ name, fen, basis, rates }) =>
+    t(rates === undefined ? 'items.charged' : 'items.chargedByRates', { rates, name: say(name), yuan: fen / 100, law: say(cited(basis)) }),
+  )
   const facts: [string, string][] = [
     [t('items.fee'), charged.join(' ') || t('items.free')],
     [t('items.promised'), promised === null ? t('items.atOnce') : t('items.within', { time: say(promised) })],

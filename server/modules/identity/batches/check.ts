@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { apart, holds, innerRoles, isAgency, type Role, roles } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
 import { listMemberLinks, type MemberLink } from '#members'
+import { isTopAdministrator } from '#organisations'
 import { type Context, type Node, type Post, type Services, sql } from '#platform'
 import { findPlaceError, findSeparationError } from '../posts.ts'
 
@@ -68,9 +69,8 @@ const messages = {
 export function findProposerProblem(post: Post, { node, role }: Pick<PostProposal, 'node' | 'role'>): Words | undefined {
   if (!node.path.startsWith(post.node.path)) return { zh: `${node.name}不在您的管理范围内。`, en: `${node.name} is outside your scope.` }
   if (post.role === 'SECURITY_ADMIN') return undefined
-  const isTopAdministrator = post.node.parentId === null && holds(post.role, 'manage:installation', true)
   const isReserved = apart.includes(role) || role === 'EXCHANGE_OFFICER' || (role === 'ORG_DEPARTMENT' && post.role !== role)
-  if (isAgency(node) ? isTopAdministrator : holds(post.role, 'propose:post') && !isReserved) return undefined
+  if (isAgency(node) ? isTopAdministrator(post) : holds(post.role, 'propose:post') && !isReserved) return undefined
   return {
     zh: `您无权提交“${roles[role].zh}”岗位，请联系上级党组织或安全管理员办理。`,
     en: `You cannot propose the post “${roles[role].en}”. Ask the superior organisation or the security administrator.`,

@@ -8,7 +8,6 @@ interface Row {
   id: string
   role: Role
   accountId: string | null
-  createdAccount: boolean
   isHeld: boolean
   hasSignedIn: boolean
 }
@@ -31,6 +30,7 @@ function findReasonToKeep({ role, isHeld, hasSignedIn }: Row): Words | null {
 async function closeUnusedAccounts(ctx: Context, { secrets }: Services, accountIds: readonly string[]): Promise<void> {
   const unused = await ctx.query(sql<{ id: string }>`
     select id from platform.account a where id = any(${accountIds}::uuid[])
+      and id in (select account_id from identity.post_proposal where created_account)
       and not exists (select from platform.session s where s.account_id = a.id)
       and not exists (select from platform.post p where p.account_id = a.id and p.role <> 'MEMBER'
         and (p.until_day is null or p.until_day >= platform.today()))`)
@@ -56,7 +56,7 @@ export async function withdrawPostProposals(ctx: Context, services: Services, id
     where id in (select batch_id from identity.post_proposal where id = any(${ids}::uuid[])) and ${isInScope(ctx)} order by id for update`)
   const batchIds = batches.map(({ id }) => id)
   const rows = await ctx.query(sql<Row>`
-    select r.id, r.role, r.account_id, r.created_account, p.id is not null as is_held,
+    select r.id, r.role, r.account_id, p.id is not null as is_held,
       exists (select from platform.session s where s.account_id = r.account_id and s.used_on >= p.from_day) as has_signed_in
     from identity.post_proposal r left join platform.post p on p.id = r.id and (p.until_day is null or p.until_day >= platform.today())
     where r.id = any(${ids}::uuid[]) and r.batch_id = any(${batchIds}::uuid[])`)
@@ -72,7 +72,7 @@ export async function withdrawPostProposals(ctx: Context, services: Services, id
   await closeUnusedAccounts(
     ctx,
     services,
-    withdrawn.flatMap(({ createdAccount, accountId }) => (createdAccount ? (accountId ?? []) : [])),
+    withdrawn.flatMap(({ accountId }) => accountId ?? []),
   )
   await ctx.query(sql`
     update identity.post_proposal set state = 'WITHDRAWN', sms_due = false where id = any(${withdrawn.map(({ id }) => id)}::uuid[])`)

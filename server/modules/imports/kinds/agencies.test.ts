@@ -5,7 +5,16 @@ import { agencyId } from '#agencies'
 import { listAnswering } from '#contract/agencies'
 import { getCase } from '#contract/cases'
 import { getItemRecord } from '#contract/catalogue'
-import { confirmCatalogue, getServedArea, getServiceReadiness, listDirectory, putAgency, putItem } from '#contract/directory'
+import {
+  confirmCatalogue,
+  getServedArea,
+  getServiceReadiness,
+  listDirectory,
+  putAgency,
+  putArea,
+  putItem,
+  putServedBounds,
+} from '#contract/directory'
 import { decidePostBatch } from '#contract/postbatches'
 import { listItems } from '#contract/services'
 import type { OpenTestHouse, Person } from '#house'
@@ -164,6 +173,26 @@ describe('items', () => {
     expect((await station.person.call(getCase, { params: { organisationId: station.organisationId, caseId } })).end).toBe('done')
   })
 
+  test('rates, numbered papers and several articles are kept, a statutory limit is not extended, and two lists are undone in turn', async () => {
+    const load = (...row: string[]) =>
+      importFile(app, admin, input('items', [['事项名称', '承诺时限', '申请材料', '收费标准', '设定依据'], row]))
+    const first = await load(
+      '蚕种登记',
+      '十个工作日',
+      '1.申请表；2.面积1.5亩以上的证明',
+      '首次免费，补办40元',
+      '《农业法》第十条、第十一条',
+    )
+    expect(await summary((await find('蚕种登记'))?.code ?? '')).toMatchObject({
+      promised: { n: 10 },
+      papers: ['申请表', '面积1.5亩以上的证明'],
+      feeRates: '首次免费，补办40元',
+      basis: ['农业法 第十条、第十一条'],
+    })
+    expect((await load('蚕种登记', '90个工作日')).outcomes).toEqual(['failed'])
+    for (const { id } of [await load('蚕种登记', '3个工作日'), first]) expect((await undoFile(app, admin, id)).outcomes).toEqual(['undone'])
+  })
+
   test('the form refuses an unlawful or stale change, and withdraws an item at once', async () => {
     const own = { params: { ...params, code: 'tool-loan' } }
     const name = '工具借用'
@@ -174,4 +203,53 @@ describe('items', () => {
     expect(await find(name)).toBeUndefined()
     expect((await admin.refusal(putItem, { ...own, body: { name, version: 1, status: 'IN_USE' } })).code).toBe('STALE_VERSION')
   })
+})
+
+test('a rename keeps the matters, and a rectangle outside the province is refused', async () => {
+  const [{ id, version } = { id: '', version: 0 }] = await search('长沙县司法局')
+  await admin.call(putAgency, { params: { ...params, agencyId: id }, body: { name: '长沙县法治局', areaCode: county, version } })
+  expect(await search('法治局')).toMatchObject([{ matters: ['JUSTICE'] }])
+  const body = { west: 102, east: 103, south: 28, north: 29 }
+  expect((await admin.refusal(putServedBounds, { params, body })).fields[0]?.path).toBe('body.west')
+})
+
+test('a village that the division lacks is warned of, added with its station, and renamed', async () => {
+  const list = input('organisations', [
+    ['名称', '上级'],
+    ['幸福里社区党支部', '县委'],
+  ])
+  expect((await previewFile(app, admin, list)).rows[0]?.problems).toMatchObject([{ severity: 'warning', field: 'area' }])
+  const body = { areaCode: `${township.code.slice(0, 9)}099`, name: '幸福里社区居委会', isNew: true }
+  for (const areaCode of [village.code, county, '430121999001', '430181001099'])
+    expect((await admin.refusal(putArea, { params, body: { ...body, areaCode } })).fields[0]?.path).toBe('body.areaCode')
+  await admin.call(putArea, { params, body })
+  await admin.call(putArea, { params, body })
+  expect((await previewFile(app, admin, list)).rows).toMatchObject([
+    { problems: [], display: { area: `长沙县/${township.name}/幸福里社区` } },
+  ])
+  await admin.call(putArea, { params, body: { ...body, name: '安康里社区', isNew: false } })
+  expect(await search('安康里')).toMatchObject([{ name: '安康里社区便民服务站', areaName: '安康里社区', kind: 'STATION' }])
+})
+
+test('after their posts were approved, staff, roster and organisations are undone in turn', async () => {
+  const done = []
+  for (const file of [
+    input('organisations', [
+      ['名称', '换届时间'],
+      ['粮站党支部', '2015-01-20'],
+    ]),
+    input('roster', [
+      ['姓名', '身份证号', '支部', '入党时间', '手机号', '党内职务'],
+      ['测零', '532530196003129036', '粮站党支部', '1985-03', '19800007109', '书记'],
+    ]),
+    input('staff', [
+      ['单位', '姓名', '手机号'],
+      ['长沙县民政局', '测零', '19800007109'],
+    ]),
+  ])
+    done.unshift(await importFile(app, admin, file))
+  const second = await app.signIn('SECURITY_ADMIN', '县委')
+  for (const { id } of done.slice(0, 2)) await second.call(decidePostBatch, { params: { postBatchId: id }, body: { approved: true } })
+  await app.catchUp()
+  for (const { id, kind } of done) expect((await undoFile(app, admin, id)).outcomes, kind).toEqual(['undone'])
 })

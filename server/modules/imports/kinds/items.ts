@@ -6,7 +6,7 @@ import { areaLevels } from '#contract/areas'
 import type { RowProblem } from '#contract/imports'
 import { assertTopOrganisation } from '#organisations'
 import { type Context, sql } from '#platform'
-import { type Item, summaryOf } from '#procedures/services'
+import { type Item, summaryOf, differenceOf } from '#procedures/services'
 import { dayOf } from '#rules'
 import { findItemVersion, itemPlanner, listLatestItems, lockCatalogue, nextVersion, writeItems } from '#services'
 import type { ImportDefinition, RowResult } from '../definition.ts'
@@ -138,7 +138,9 @@ export const itemsImport: ImportDefinition<ItemListRow, Undo> = {
     const restored = new Map<string, Item>()
     for (const { code, version } of rows) {
       const latest = catalogue.get(code)
-      if (latest?.version !== version) continue
+      // Undoing a later import adds a version with this content.
+      const imported = latest?.version === version ? latest : await findItemVersion(ctx, code, version)
+      if (latest === undefined || imported === undefined || differenceOf(latest, imported).length > 0) continue
       const content: Item = (await findItemVersion(ctx, code, version - 1)) ?? { ...latest, status: 'CANCELLED' }
       restored.set(code, nextVersion(content, latest, dayOf(ctx.now)))
     }

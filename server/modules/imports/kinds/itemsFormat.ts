@@ -4,7 +4,7 @@ import type { RowProblem } from '#contract/imports'
 import { isCatchAll } from '#procedures/definitions'
 import { categories, type Item, type ItemChanges, itemLevels, itemTypes, limitInWords } from '#procedures/services'
 import type { ImportField, ImportFormat } from '../definition.ts'
-import { compact, isBlank, matchOption, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesLookup.ts'
 
 /** What a row says; an empty cell says nothing. */
@@ -92,7 +92,7 @@ const levelOfDepartment = (name: string): Item['level'] | undefined =>
 /** A bare number counts working days. @returns null for "on the spot", undefined for an unreadable text */
 function parseLimit(text: string): Item['statutory'] | null | undefined {
   if (/^(即办件?|即时(办结|办理)?|当场(办结|办理)?|即来即办|立等可取|0(个?工作日)?)$/.test(text)) return null
-  const [, digits, unit] = /^(\d{1,3})\(?个?(工作日|自然日|日|天|月)?\)?内?(?:办结)?$/.exec(text) ?? []
+  const [, digits, unit] = /^(\d{1,3})\(?个?(工作日|自然日|日|天|月)?\)?内?(?:办结)?$/.exec(withArabicDigits(text)) ?? []
   const n = Number(digits) * (unit === '月' ? 30 : 1)
   return n >= 1 && n <= 366 ? { n, unit: unit === undefined || unit === '工作日' ? 'workingDays' : 'days' } : undefined
 }
@@ -100,7 +100,7 @@ function parseLimit(text: string): Item['statutory'] | null | undefined {
 /** Splits at line breaks, semicolons and numbering, and at 、 outside brackets when asked to and there is nothing else. */
 function splitList(text: string, atCommas: boolean): string[] {
   const parts = text
-    .split(/[\n;；]|(?:^|(?<=[\s。，,]))(?:\d{1,2}[.、．)）](?!\d)|[(（]\d{1,2}[)）])|[①-⑳]/m)
+    .split(/[\n;；]|(?:^|(?<=[\s。，,;；]))(?:\d{1,2}[.、．)）](?!\d)|[(（]\d{1,2}[)）])|[①-⑳]/m)
     .filter((part) => part.trim() !== '')
   const entries = atCommas && parts.length === 1 ? (parts[0] ?? '').split(/、(?![^(（]*[)）])/) : parts
   return [...new Set(entries.map((entry) => entry.trim().replace(/[。，,]$/, '')).filter((entry) => entry !== ''))]
@@ -108,7 +108,7 @@ function splitList(text: string, atCommas: boolean): string[] {
 
 /** Titles in 《》 with their article; lists often quote the wording of the article as well. */
 function parseBasis(text: string): string[] {
-  const cited = [...text.matchAll(/《([^《》]+)》\s*(?:[(（][^)）]*[)）])?\s*(第[^条\s]{1,8}条)?/g)]
+  const cited = [...text.matchAll(/《([^《》]+)》\s*(?:[(（][^)）]*[)）])?\s*(第[^条\s]{1,8}条(?:[、，,和及]第[^条\s]{1,8}条)*)?/g)]
   return cited.length === 0
     ? splitList(text, false)
     : [...new Set(cited.map(([, title, article]) => [title, article].filter(Boolean).join(' ')))]
@@ -116,7 +116,7 @@ function parseBasis(text: string): string[] {
 
 /** An item's fields as Chinese text by column. */
 export function displayItem(item: ItemChanges): Record<string, string> {
-  const { name, basicCode, about, type, category, level, statutory, promised, papers, conditions, feeFen, basis } = item
+  const { name, basicCode, about, type, category, level, statutory, promised, papers, conditions, feeFen, feeRates, basis } = item
   const zh = (words: Readonly<Record<string, { zh: string }>>, key: string | undefined) => words[key ?? '']?.zh
   const texts = {
     name,
@@ -130,7 +130,7 @@ export function displayItem(item: ItemChanges): Record<string, string> {
     handling: promised === null ? '即办件' : promised && '承诺件',
     papers: papers?.join('；'),
     conditions: conditions?.join('；'),
-    fee: feeFen === undefined ? undefined : feeFen === 0 ? '不收费' : `${feeFen / 100}元`,
+    fee: feeFen === undefined ? undefined : feeFen === 0 ? '不收费' : feeRates || `${feeFen / 100}元`,
     basis: basis?.join('；'),
   }
   return Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, text ?? '']))
@@ -199,6 +199,12 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       'Enter 即办件 or 承诺件.',
     )
     const [statutory, promised] = [limit('statutory'), limit('promised')]
+    for (const key of ['statutory', 'promised'])
+      if (cells[key]?.includes('月')) warn(key, '每月按30日折算。', 'A month is counted as 30 days.')
+    const fee =
+      compact(cells.fee ?? '') === '无'
+        ? free
+        : read('fee', parseFee, '请填写“不收费”或带金额的收费标准，如“20元”。', 'Enter 不收费, or the rates with an amount such as 20元.')
     const papers = list('papers', (text) => splitList(text, true))
     for (const paper of papers?.filter(isCatchAll) ?? [])
       warn(
@@ -226,9 +232,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
       promised: isInstant === true || (statutory === null && promised === undefined) ? null : promised,
       papers: papers?.filter((paper) => !isCatchAll(paper)),
       conditions: list('conditions', (text) => splitList(text, false)),
-      feeFen:
-        read('fee', parseFee, '请填写“不收费”或一个金额，如“20元”。', 'Enter 不收费 or one amount, such as 20元.') ??
-        (compact(cells.fee ?? '') === '无' ? 0 : undefined),
+      ...fee,
       basis: basis?.length === 0 ? undefined : basis,
     }
     const isValid = problems.every(({ severity }) => severity !== 'error')
@@ -237,10 +241,16 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
   keyOf: ({ name, level }) => `${compact(name)} ${level ?? ''}`,
 }
 
-/** @returns the fee in 分 */
-function parseFee(text: string): number | undefined {
-  const plain = compact(text)
-  if (/^(否|不收费|免费|不收取(任何)?费用)。?$/.test(plain)) return 0
+const free = { feeFen: 0, feeRates: '' }
+
+/** A fee with several rates, or with a unit such as 平方米, keeps its text; `feeFen` is then its first amount, in 分. */
+function parseFee(text: string): typeof free | undefined {
+  const plain = compact(text).replaceAll(/(?<=\d),(?=\d{3})/g, '')
+  if (/^(否|不收费|免费|不收取(任何)?费用)。?$/.test(plain)) return free
   const amount = /^(?:每[件次证本人张])?¥?(\d{1,7}(?:\.\d{1,2})?)元?(?:\/[件次证本人张])?$/.exec(plain)?.[1]
-  return amount === undefined ? undefined : Math.round(Number(amount) * 100)
+  if (amount !== undefined) return { feeFen: Math.round(Number(amount) * 100), feeRates: '' }
+  if (text.length > 500) return undefined
+  const amounts = Array.from(plain.matchAll(/([\d.]+)(万?)元/g), ([, yuan, large]) => Math.round(Number(yuan) * (large ? 1e6 : 100)))
+  const feeFen = amounts.find((fen) => fen > 0 && fen < 1e9)
+  return feeFen === undefined ? undefined : { feeFen, feeRates: text.replaceAll(/\s+/g, ' ') }
 }

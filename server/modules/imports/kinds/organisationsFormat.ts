@@ -15,6 +15,7 @@ import {
   parseMobile,
   rowError,
   rowWarning,
+  withArabicDigits,
 } from '../spreadsheet/cells.ts'
 import { guessKind, nameKey, type Sector } from './organisationsNames.ts'
 
@@ -212,11 +213,7 @@ const notAnOption = (key: string) => (value: string) => {
 }
 
 function readTermSeq(text: string): number | undefined {
-  const digits = '一二三四五六七八九'
-  const plain = compact(text)
-    .replaceAll(/[第届]/g, '')
-    .replaceAll(/[一二三四五六七八九]/g, (digit) => String(digits.indexOf(digit) + 1))
-    .replace(/(\d?)十(\d?)/, (_, tens: string, ones: string) => `${tens || 1}${ones || 0}`)
+  const plain = withArabicDigits(compact(text).replaceAll(/[第届]/g, ''))
   return /^[1-9]\d?$/.test(plain) ? Number(plain) : undefined
 }
 
@@ -272,6 +269,17 @@ function parse(row: SourceRow, today: string): ParsedRow<OrganisationRow> {
     ...readTerm(reader),
     particulars: Object.fromEntries(plain.filter(([, cell]) => cell !== '')) as OrganisationRow['particulars'],
   }
+  const ranks: readonly (Kind | null)[] = ['BRANCH', 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE']
+  if (kind !== guessed && ranks.includes(kind) && ranks.includes(guessed))
+    problems.push(
+      rowWarning(
+        'kind',
+        '组织类别与名称不一致，按组织类别导入，请核对。',
+        'The name suggests another kind; the stated kind is imported. Check both.',
+      ),
+    )
+  if (value.termStartOn !== null && value.termStartOn.slice(0, 7) < (value.establishedOn ?? '').slice(0, 7))
+    problems.push(rowWarning('termStartOn', '本届开始日期早于成立日期，请核对。', 'The term starts before the founding. Check both.'))
   const display = { ...row.cells, ...value.particulars, name }
   return { value: problems.some(({ severity }) => severity === 'error') ? undefined : value, display, problems }
 }

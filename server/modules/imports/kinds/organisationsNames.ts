@@ -44,9 +44,9 @@ export function guessKind(name: string): Kind | null {
 /** The first match wins: a village's school is a school. Whether a company is state-owned cannot be told from its name. */
 const sectorPatterns: readonly (readonly [RegExp, Sector])[] = [
   [/学校|小学|中学|中心校|幼儿园|大学|学院/, 'SCHOOL'],
-  [/医院|卫生院|研究[所院]/, 'OTHER_INST'],
+  [/医院|卫生院|卫生服务|研究[所院]/, 'OTHER_INST'],
   [/协会|商会|学会|事务所/, 'SOCIAL_ORG'],
-  [/公司|集团|银行|合作社|厂(党|支部|总支)/, 'OTHER'],
+  [/公司|集团|银行|信用社|联社|合作社|厂(党|支部|总支)/, 'OTHER'],
   [/机关|局|办公室|法院|检察院|派出所|组织部/, 'GOV'],
   [/社区/, 'COMMUNITY'],
   [/([乡镇]|街道|苏木)党?工?委$|[省州市县区旗盟]委$/, 'GOV'],

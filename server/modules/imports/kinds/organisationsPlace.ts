@@ -17,6 +17,11 @@ export interface Placed {
 /** Levels of the tree. Real ones have at most eight, and a path has to fit into an index. */
 const maxDepth = 20
 
+const villageRemedy = {
+  zh: '请核对名称或填写12位区划代码；新设或更名的，请先在“机构管理 › 行政区划”中登记。',
+  en: 'Check the name or enter the 12-digit code. Register a new or renamed area first, under Agencies › Areas.',
+}
+
 class RowRefused extends Error {
   readonly problem: RowProblem
 
@@ -100,6 +105,8 @@ export class Placer {
 
   #findSuperior(row: OrganisationRow): Entry {
     const text = row.superior
+    // An office calls its own committee just 县委 or 镇党委.
+    if (/^([省州市县区旗盟镇乡]|街道)党?工?委$/.test(text) && this.#tree.root.shortName.endsWith(text)) return this.#tree.root
     const above = text.split(/[/\\>›→]/).filter((part) => part !== '')
     const name = above.pop() ?? ''
     const rows = this.#rowsByName.get(this.#areas.splitKey(name).rest) ?? []
@@ -176,8 +183,8 @@ export class Placer {
         )
       : new RowRefused(
           'area',
-          `在${root}范围内没有找到“${row.area}”。请核对名称，或填写12位区划代码。`,
-          `"${row.area}" is not an area of ${root}. Check the name, or enter the 12-digit code.`,
+          `在${root}范围内没有找到“${row.area}”。${villageRemedy.zh}`,
+          `"${row.area}" is not an area of ${root}. ${villageRemedy.en}`,
         )
   }
 
@@ -206,6 +213,14 @@ export class Placer {
         `A local committee needs an area of its own. If this row means ${parent.shortName}, use that name.`,
       )
     const name = everydayName(row.name)
+    if (/(村|社区)党?(支部|总支部?|委)$/.test(name) && areaCode.endsWith('000') && problems.every(({ field }) => field !== 'area'))
+      problems.push(
+        rowWarning(
+          'area',
+          `未对应到村（社区），不能查看当地的随手拍、发起共建项目。${villageRemedy.zh}`,
+          `No village or community was found, so it cannot see local reports or start projects. ${villageRemedy.en}`,
+        ),
+      )
     const shortName = row.shortName || (name === row.name ? name : this.#tree.shorten(name, parent)).slice(-40)
     const id = randomUUID()
     const entry: Entry = {

@@ -91,14 +91,20 @@ const rolesByName = new Map<string, Role>([
 /** The post of a person who does an organisation's party work without a seat. */
 function clerkRoleAt(node: Node): Role {
   if (isAgency(node)) return 'CASE_OFFICER'
-  if (node.kind === 'LOCAL_COMMITTEE') return 'ORG_DEPARTMENT'
   return isCommittee(node) ? 'COMMITTEE_ADMIN' : 'RECORDER'
 }
 
 function resolvePost(title: Title, node: Node, directory: PlaceDirectory): { node: Node; roles: Role[] } | Words {
   const { text, meaning } = title
   if (meaning !== undefined) return resolveTitle(title, node, directory)
-  if (/^(管理员|组织员|组织干事|(党务|党建)(干事|专干|工作者|管理员))$/.test(text)) return { node, roles: [clerkRoleAt(node)] }
+  if (/^(管理员|组织员|组织干事|(党务|党建)(干事|专干|工作者|管理员))$/.test(text)) {
+    if (node.kind !== 'LOCAL_COMMITTEE') return { node, roles: [clerkRoleAt(node)] }
+    // An empty organisation cell must not open the whole county's roster to a branch's clerk.
+    return {
+      zh: `请填写此人所在的基层党组织。确需管理${node.name}全部数据的，岗位请写明“组织部管理员”。`,
+      en: `Enter this person's own organisation. For access to all data of ${node.name}, write the post as 组织部管理员.`,
+    }
+  }
   const role = text === '负责人' && isAgency(node) ? 'AGENCY_HEAD' : rolesByName.get(text)
   return role === undefined ? resolveTitle(title, node, directory) : { node, roles: [role] }
 }

@@ -33,7 +33,12 @@ function seatOf(word: string): SeatRole {
 export function parseTitles(cell: string): Title[] {
   // Two-character words are often spaced out: 书 记.
   const joined = cell.normalize('NFKC').replaceAll(/(?<!书记|委员|组长|支书|支委|理员|录人)\s+/g, '')
-  const texts = joined.split(/[、,;/\\\s()+。]+|兼任?|和|及/).filter((text) => text !== '' && !noTitle.test(text))
+  // 副书记（已免） is not held today. Joined with its remark it is no known title, and proposes nothing.
+  const current = joined.replaceAll(
+    /^\(([原前拟曾]任?)\)|[\s,]*\(([^()]*[免原曾前拟离辞停退卸撤候][^()]*)\)|[\s,]+(已[免离辞退卸]|免职)/g,
+    '$1$2$3',
+  )
+  const texts = current.split(/[、,;/\\\s()+。]+|兼任?|和|及/).filter((text) => text !== '' && !noTitle.test(text))
   let level: Level | null = null
   return [...new Set(texts)].map((text): Title => {
     if (/^(第[一二三四五六七八九十\d]+)?党?小组组?长$/.test(text)) return { text, meaning: 'groupLeader' }
@@ -69,8 +74,8 @@ function rolesOf(level: Level, seat: SeatRole): Role[] {
 export function resolveTitle({ text, meaning }: Title, node: Node, directory: PlaceDirectory): Office | Words {
   if (meaning === undefined)
     return {
-      zh: `无法识别职务“${text}”，未提交岗位。可填写：书记、副书记、组织委员、宣传委员、纪检委员、委员、党小组长、党总支书记、党委书记等。`,
-      en: `The title “${text}” is not known, so no post is proposed. Known titles include 书记, 副书记, 组织委员, 宣传委员, 纪检委员, 委员, 党小组长 and 党委书记.`,
+      zh: `无法识别职务“${text}”，不为该职务提交岗位。可填写：书记、副书记、组织委员、宣传委员、纪检委员、委员、党小组长、党总支书记、党委书记等。`,
+      en: `The title “${text}” is not known, so it proposes no post. Known titles include 书记, 副书记, 组织委员, 宣传委员, 纪检委员, 委员, 党小组长 and 党委书记.`,
     }
   if (meaning === 'groupLeader') return { node, seat: null, roles: ['GROUP_LEADER'] }
   const level = meaning.level ?? levelOf(node)

@@ -45,3 +45,20 @@ test('entries come from every sheet, a second import changes nothing, and undo k
   expect((await undoFile(app, person, first.id)).outcomes).toEqual(['kept', 'failed', 'undone'])
   expect((await list()).map(({ answers }) => answers['name'])).toEqual(['广播'])
 })
+
+test('a second list warns that it overwrites, keeps what it leaves empty, and both are undone in turn', async () => {
+  const person = await app.signIn('ORG_DEPARTMENT', '甲县委')
+  const into = app.node('甲县委')
+  const load = (row: string[]) =>
+    importFile(app, person, { kind: 'registers', variant: 'equipment', into, file: [['名称', '类别', '状况', '启用时间'], row] })
+  const find = async () =>
+    (await person.call(listEntries, { params: { organisationId: into.id, register: 'equipment' }, query: {} })).items.find(
+      ({ answers }) => answers['name'] === '喇叭',
+    )
+  const first = await load(['喇叭', '应急广播', '能用', '2020.3.12'])
+  const second = await load(['喇叭', '应急广播', '待修', ''])
+  expect(second.rows).toMatchObject([{ outcome: 'changed', problems: [{ severity: 'warning' }] }])
+  expect((await find())?.answers['boughtOn']).toBe('2020-03-12')
+  for (const { id } of [second, first]) expect((await undoFile(app, person, id)).outcomes).toEqual(['undone'])
+  expect(await find()).toBeUndefined()
+})

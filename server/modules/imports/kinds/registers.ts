@@ -17,7 +17,7 @@ import {
 import { findRegister } from '#procedures/definitions'
 import { putRegisterRows, type RegisterRow, registerToKeep, undoRegisterRows } from '#registers'
 import type { ImportDefinition, ImportField, ImportRun, ParsedRow, RowResult, SourceRow } from '../definition.ts'
-import { dateError, isBlank, parseDate, parseYesNo, rowError } from '../spreadsheet/cells.ts'
+import { dateError, isBlank, parseDate, parseYesNo, rowError, rowWarning } from '../spreadsheet/cells.ts'
 import type { TitleField } from '../spreadsheet/tables.ts'
 import { organisationInTitle } from './rosterFormatValues.ts'
 
@@ -91,7 +91,9 @@ function parseAnswer(key: string, field: Field<Carried>, text: string, problems:
 function parse({ fields }: Register<Carried>, { cells }: SourceRow): ParsedRow<RegisterRow> {
   const problems: RowProblem[] = []
   const display = { ...cells }
-  const asks = Object.keys(fields).filter((key) => key in cells)
+  // In an exported row, which has a version, an emptied cell clears the value. Any other list may simply not know it.
+  const isExported = Boolean(cells[versionKey])
+  const asks = Object.keys(fields).filter((key) => (isExported ? key in cells : Boolean(cells[key])))
   const answers: Record<string, unknown> = {}
   for (const [key, field] of Object.entries(fields)) {
     const text = cells[key] ?? ''
@@ -105,7 +107,7 @@ function parse({ fields }: Register<Carried>, { cells }: SourceRow): ParsedRow<R
   }
   const row: RegisterRow = { answers, asks, unit: cells[unitKey] ?? '' }
   const [until, version = ''] = [cells[untilKey], cells[versionKey]]
-  if (until !== undefined) {
+  if (until !== undefined && (isExported || until !== '')) {
     row.until = noEnd.test(until) ? null : parseDay(untilKey, until, problems)
     display[untilKey] = row.until ?? ''
   }
@@ -115,17 +117,23 @@ function parse({ fields }: Register<Carried>, { cells }: SourceRow): ParsedRow<R
   return { value: problems.length === 0 ? row : undefined, display, problems }
 }
 
+const duplicateHint = { zh: '不是同一条记录的，请在名称后加上编号。', en: 'If it is another entry, add a number to its name.' }
+
 const outcomes = { added: 'added', changed: 'changed', same: 'unchanged', newer: 'failed', wrong: 'failed' } as const
 
 async function putRows(ctx: Context, { id, node, variant, services }: ImportRun, rows: readonly RegisterRow[], trial: boolean) {
   const results = await putRegisterRows(ctx, services, node, registerToKeep(ctx, node, variant ?? ''), id, { rows, trial })
-  return results.map(({ verdict, why, entryId }): RowResult<string> => {
+  return results.map(({ verdict, why, entryId }, index): RowResult<string> => {
     const problems =
       why === null
         ? []
         : verdict === 'newer'
           ? [rowError(versionKey, `${why.zh}。确需按表格覆盖的，请清空版本。`, `${why.en}. To overwrite it, clear the version.`)]
           : [rowError(null, why.zh, why.en)]
+    if (verdict === 'changed' && rows[index]?.version === undefined)
+      problems.push(
+        rowWarning(null, `将覆盖本单位的同名记录。${duplicateHint.zh}`, `This overwrites the entry of that name. ${duplicateHint.en}`),
+      )
     return { outcome: outcomes[verdict], problems, ...(entryId === undefined ? {} : { undo: entryId }) }
   })
 }
@@ -143,6 +151,7 @@ export const registersImport: ImportDefinition<RegisterRow, string> = {
       fields: [...Object.entries(register.fields).map(toImportField), ...commonFields],
       parse: (row) => parse(register, row),
       keyOf: (row) => JSON.stringify([row.unit, row.answers[name]]),
+      duplicateHint,
     }
   },
   authorize: (ctx, { node, variant }) => void registerToKeep(ctx, node, variant ?? ''),

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { getImportMapping } from '#contract/imports'
 import { getMember, listMembers, putMember } from '#contract/members'
 import { getRosterBook } from '#contract/national'
 import { decidePostBatch, listPostBatches, listPostProposals } from '#contract/postbatches'
@@ -262,4 +263,23 @@ test('a list of posts is read with the titles that offices write', async () => {
   expect((await importFile(app, department, input)).outcomes.slice(0, 3)).toEqual(Array(3).fill('unchanged'))
   expect((await undoFile(app, department, done.id)).outcomes.slice(0, 3)).toEqual(Array(3).fill('undone'))
   expect((await security.call(listPostProposals, { query: { batchId: done.id } })).batch.state).toBe('WITHDRAWN')
+})
+
+test('a missing column is no warning in every row, but a shared mobile number is one', async () => {
+  const rows = [person('共甲', '老刘村党支部'), person('共乙', '老刘村党支部')].map(({ 民族: _, 转正日期: __, ...row }) => ({
+    ...row,
+    手机号: '13500000009',
+  }))
+  const preview = await previewFile(app, department, roster(rows))
+  expect(messagesOf(preview)).toEqual(matching(/^$/, /^与另一名党员的手机号相同/))
+  const { notices } = await department.call(getImportMapping, { params: { importId: preview.id } })
+  expect(notices.map(({ zh }) => zh)).toEqual(matching(/民族.*其他/, /人员类别.*推算/, /转为正式党员日期.*推算/))
+})
+
+test('a clerk without an organisation does not become an administrator of the county', async () => {
+  const file = [
+    ['姓名', '手机号', '岗位'],
+    ['漏填', '13500000010', '党务干事'],
+  ]
+  expect((await previewFile(app, department, { kind: 'posts', into: app.node('金平县委'), file })).outcomes).toEqual(['failed'])
 })

@@ -24,7 +24,7 @@ import { listOffices } from './rosterOffices.ts'
 import { clearSeats, fillSeats, type SeatKey } from './rosterSeats.ts'
 
 /** `derived`: taken from the identity number, not from a cell. These never overwrite what a stored member has declared. */
-type Row = RosterRow & { derived: Pick<RosterRow, 'gender' | 'bornOn'> }
+type Row = RosterRow & { derived: Pick<RosterRow, 'gender' | 'bornOn'>; columns: string[] }
 
 interface Undo {
   member?: MemberUndo | undefined
@@ -38,7 +38,7 @@ const format: ImportFormat<Row> = {
     const parsed = rosterFormat.parse(row, today)
     if (parsed.value === undefined) return { ...parsed, value: undefined }
     const { gender, bornOn, ...rest } = parsed.value
-    const value: Row = { ...rest, derived: {} }
+    const value: Row = { ...rest, derived: {}, columns: Object.keys(row.cells) }
     if (gender !== undefined) (isBlank(row.cells.gender ?? '') ? value.derived : value).gender = gender
     if (bornOn !== undefined) (parseDate(row.cells.bornOn ?? '') === bornOn ? value : value.derived).bornOn = bornOn
     return { ...parsed, value }
@@ -63,7 +63,7 @@ function assumptionsFor(row: Row, today: string) {
 }
 
 function toEntry(row: Row, run: ImportRun, directory: PlaceDirectory, today: string): RosterEntry {
-  const { branch: shortName, branchAsWritten, partyPost: _partyPost, derived, ...values } = row
+  const { branch: shortName, branchAsWritten, partyPost: _partyPost, columns: _columns, derived, ...values } = row
   const name = branchAsWritten ?? shortName
   const ownBranch = holdsMembers(run.node.kind) ? run.node : null
   const assumed = Object.fromEntries(assumptionsFor(row, today).map(({ field, value }) => [field, value]))
@@ -81,15 +81,38 @@ function describe(row: Row, plan: MemberPlan, directory: PlaceDirectory, today: 
   if (plan.outcome === 'failed') return { display, problems }
   display.branch = (plan.outcome === 'added' ? plan.branch : directory.get(plan.stored.organisationId))?.name ?? row.branch ?? ''
   if (plan.outcome !== 'added') {
-    const { name } = plan.stored
+    const { name, phone } = plan.stored
+    // Each problem of a stored member is about a cell that is not applied.
+    for (const { field } of plan.problems) if (field !== null && field !== 'branch') display[field] = '（保持原值）'
+    if (phone !== null && plan.changes.phone !== undefined)
+      problems.push(
+        rowWarning(
+          'phone',
+          `将替换尾号 ${phone.slice(-4)} 的原手机号，请核对。`,
+          `This replaces the number ending in ${phone.slice(-4)}. Check it.`,
+        ),
+      )
     if (plan.changes.name !== undefined)
       problems.push(
         rowWarning('name', `姓名将由“${name}”改为“${row.name}”，请核对。`, `The name changes from “${name}” to “${row.name}”. Check it.`),
       )
     return { display, problems }
   }
+  if (row.contact === undefined && row.lostContactSince !== undefined) {
+    display.contact = '是'
+    problems.push(
+      rowWarning(
+        'contact',
+        '填写了失去联系日期，登记为失联党员，请核对。',
+        'The row says when contact was lost, so the member is stored as out of contact.',
+      ),
+    )
+  }
+  // A probation can be extended by one year, so only the stage of a recent member is in doubt.
+  const isRecent = (row.joinedOn ?? today) > addMonths(today, -2 * probationMonths)
   for (const { field, text } of assumptionsFor(row, today)) {
     display[field] = text.zh
+    if (!row.columns.includes(field) && !(field === 'stage' && isRecent)) continue
     if (field === 'stage' && row.fullMemberOn !== undefined) continue
     const { zh, en } = rosterFormat.fields.find(({ key }) => key === field)?.heading ?? text
     const basis =

@@ -1,8 +1,10 @@
 import exceljs from 'exceljs'
 import { expect, test } from 'vitest'
+import { checkCharacter } from '#rules'
 import { parseDate } from '../spreadsheet/cells.ts'
 import { checkFile } from '../spreadsheet/check.ts'
 import { parseRow } from '../spreadsheet/tables.ts'
+import { parseTitles } from './postsTitles.ts'
 import { rosterFormat } from './rosterFormat.ts'
 
 const today = '2026-06-01'
@@ -50,6 +52,8 @@ test.each<[Record<string, string>, string, string]>([
   [{ joinedOn: '1964-07' }, 'warning', 'joinedOn'],
   [{ joinedOn: '1985-07', fullMemberOn: '1984-07-01' }, 'warning', 'fullMemberOn'],
   [{ identityNumber: '532530196003129000' }, 'error', 'identityNumber'],
+  [{ name: '张三、李四' }, 'warning', 'name'],
+  [{ stage: '入党积极分子' }, 'warning', 'stage'],
   [{ address: '#REF!' }, 'error', 'address'],
   [{ phone: '1990077' }, 'error', 'phone'],
 ])('%j gives one %s about %s', (cells, severity, field) => {
@@ -99,4 +103,47 @@ test('an untidy workbook gives all its members, and names everything that is lef
     'Duplicate of row 4',
   ])
     expect(messages).toContain(part)
+})
+
+const checkCsv = (lines: string[], name = 'a.csv') => checkFile(rosterFormat, Buffer.from(lines.join('\n')), name, today)
+
+test('a valid number that ends in 000 is read, unless the column shows that Excel rounded it', async () => {
+  const real = '433124197509256000'
+  expect(checkCharacter(real.slice(0, 17))).toBe('0')
+  const read = async (...numbers: string[]) =>
+    (await checkCsv(['姓名,身份证号', ...numbers.map((number) => `测甲,${number}`)])).rows.map((row) => row.identityNumber)
+  expect(await read(first, second, real)).toEqual([first, second, real])
+  expect(await read(first, second, third, real, '532530196003129000')).toEqual([first, second, third])
+  expect(await read(real)).toEqual([])
+})
+
+test('the name and number of a sponsor or relative are not taken for those of the member', async () => {
+  const book = new exceljs.Workbook()
+  const sheet = book.addWorksheet('名册')
+  sheet.addRows([
+    ['入党介绍人', null, '党员信息', null, '联系电话（家属）'],
+    ['姓名', '手机号', '姓名', '身份证号'],
+    ['介绍甲', '19900770001', '测一', first, '19900770002'],
+  ])
+  for (const range of ['A1:B1', 'C1:D1', 'E1:E2']) sheet.mergeCells(range)
+  const { rows } = await checkFile(rosterFormat, await bytesOf(book), 'a.xlsx', today)
+  expect(rows).toEqual([{ name: '测一', identityNumber: first, gender: '1', bornOn: '1960-03-12' }])
+})
+
+test('no row is lost below a repeated first header row, or between stray quotation marks', async () => {
+  const top = '姓名,身份证号,联系电话,'
+  const { rows } = await checkCsv([top, ',,手机号,固定电话', `测一,${first}`, top, `测二,${second}`])
+  expect(rows.map(({ name }) => name)).toEqual(['测一', '测二'])
+  const stray = checkCsv(['姓名,身份证号,备注', `测一,${first},"在外`, `测二,${second},`, `测三,${third},务工"`])
+  await expect(stray).rejects.toMatchObject({ sentence: { zh: '第 2 行的引号不成对，请修改后重新上传。' } })
+})
+
+test('a sheet of deceased members is left out with the reason', async () => {
+  const { rows, problems } = await checkCsv(['姓名,身份证号', `测一,${first}`], '已故党员.csv')
+  expect(rows).toEqual([])
+  expect(problems[0]?.message.en).toContain('not the current list')
+})
+
+test.each(['副书记（已免）', '（原）支部书记', '书记，已离任', '书记(拟任)'])('the title %s gives no post', (cell) => {
+  expect(parseTitles(cell).map(({ meaning }) => meaning)).toEqual([undefined])
 })

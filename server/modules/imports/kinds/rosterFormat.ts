@@ -104,12 +104,12 @@ function readTexts({ cells }: SourceRow, draft: Draft, problems: RowProblem[]): 
       )
   }
   if (draft.name === undefined) problems.push(rowError('name', '请填写姓名。', 'Enter the name.'))
-  else if (/[\d?？\uFFFD(（]/.test(draft.name))
+  else if (/[\d?？\uFFFD(（、,，/]/.test(draft.name))
     problems.push(
       rowWarning(
         'name',
-        `姓名“${draft.name}”含有数字、问号或括号，请核对。`,
-        `The name "${draft.name}" has a digit, question mark or bracket. Check it.`,
+        `姓名“${draft.name}”含有数字或标点，请核对。`,
+        `The name "${draft.name}" has a digit or a punctuation mark. Check it.`,
       ),
     )
   if (draft.branch !== undefined && shortBranchName(draft.branch) !== draft.branch) {
@@ -272,6 +272,14 @@ function checkContradictions({ bornOn, joinedOn, fullMemberOn, stage, contact, l
         'stage',
         '人员类别为预备党员，但填写了转正日期，请核对。',
         'A probationary member has a date of full membership. Check both.',
+      ),
+    )
+  if (stage !== undefined && stage !== 'FULL' && stage !== 'PROBATIONARY')
+    problems.push(
+      rowWarning(
+        'stage',
+        '此人还不是党员，不能通过名册新增，请在“发展党员”中登记。',
+        'This person is not a member yet and cannot be added by a roster. Use the admission pages.',
       ),
     )
   if (contact === 'IN_CONTACT' && lostContactSince !== undefined)

@@ -11,6 +11,8 @@ const { words } = nationalItems
 const namesOf = (codes: Vocabulary) => codes.map((code) => codes.words[code]?.zh ?? code)
 const list = (names: string) => names.split(' ')
 const monthHint = { zh: '如 1985-03-12；只知道年月的填 1985-03', en: 'Such as 1985-03-12, or 1985-03 when only the month is known' }
+const storedAsOther = { zh: '新增党员的此项登记为“其他”', en: 'new members get “Other”' }
+const estimated = { zh: '新增党员的此项按预备期一年推算', en: 'it is estimated for new members from a year of probation' }
 /** These go to the mobile or the landline number by their form, so that a file may have one of them beside 手机号. */
 const anyPhone = '联系电话 联系方式 电话 电话号码 联系号码 本人电话 本人联系电话'
 
@@ -18,7 +20,7 @@ const branch: TitleField = {
   key: 'branch',
   heading: words.branch,
   synonyms: list(
-    '所在支部 所属党支部 所属支部 党支部 支部 党支部名称 支部名称 所在党支部名称 所在党组织 所属党组织 党组织名称 党组织 党组织全称 组织关系所在支部 组织关系所在党支部 组织关系所在党组织',
+    '所在支部 现所在党支部 现所在支部 所属党支部 所属支部 党支部 支部 党支部名称 支部名称 所在党支部名称 所在党组织 所属党组织 党组织名称 党组织 党组织全称 组织关系所在支部 组织关系所在党支部 组织关系所在党组织',
   ),
   hint: {
     zh: '没有这一列时，按工作表名称或标题中的党支部导入',
@@ -46,7 +48,13 @@ export const rosterFields: readonly ImportField[] = [
     options: ['男', '女'],
     hint: { zh: '不填时取自身份证号', en: 'Taken from the identity number when empty' },
   },
-  { key: 'ethnicity', heading: words.ethnicity, synonyms: ['族别'], options: namesOf(ethnicities) },
+  {
+    key: 'ethnicity',
+    heading: words.ethnicity,
+    synonyms: ['族别'],
+    options: ethnicities.toSorted().map((code) => ethnicities.words[code]?.zh ?? code),
+    whenAbsent: storedAsOther,
+  },
   {
     key: 'bornOn',
     heading: words.bornOn,
@@ -58,8 +66,15 @@ export const rosterFields: readonly ImportField[] = [
     heading: words.education,
     synonyms: list('最高学历 文化程度 现学历 学历学位 文化水平'),
     options: namesOf(educations),
+    whenAbsent: storedAsOther,
   },
-  { key: 'stage', heading: words.stage, synonyms: list('党员类别 党员类型 人员类型 正式/预备 政治面貌'), options: namesOf(stages) },
+  {
+    key: 'stage',
+    heading: words.stage,
+    synonyms: list('党员类别 党员类型 人员类型 正式/预备 政治面貌'),
+    options: [stages.words.FULL.zh, stages.words.PROBATIONARY.zh],
+    whenAbsent: estimated,
+  },
   {
     key: 'joinedOn',
     heading: words.joinedOn,
@@ -70,6 +85,7 @@ export const rosterFields: readonly ImportField[] = [
     key: 'fullMemberOn',
     heading: words.fullMemberOn,
     synonyms: list('转正日期 转正时间 转正年月 转正年月日 转为正式党员时间'),
+    whenAbsent: estimated,
     hint: monthHint,
   },
   {

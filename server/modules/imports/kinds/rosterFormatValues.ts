@@ -12,8 +12,8 @@ function parseCode<Code extends string>(text: string, codes: Vocabulary<Code>, s
 
 export const parseGender = (text: string) => parseCode(text, genders, { 男性: '1', 女性: '2', M: '1', F: '2' })
 
-/** Names in older lists. */
-const formerEthnicities = { 崩龙族: '46', 毛难族: '36', 僮族: '08', 佧佤族: '21' }
+/** Former and everyday names. */
+const formerEthnicities = { 崩龙族: '46', 毛难族: '36', 僮族: '08', 佧佤族: '21', 蒙族: '02', 维族: '05', 苦聪人: '24' }
 
 export const parseEthnicity = (text: string) =>
   parseCode(text, ethnicities, formerEthnicities) ?? parseCode(`${text}族`, ethnicities, formerEthnicities)
@@ -52,7 +52,7 @@ export function parseEducation(text: string): string | undefined {
   const plain = compact(text)
   // The second digit of a code says whether the course was finished.
   if (/^[1-9]\d$/.test(plain)) return plain
-  const exact = parseCode(plain, educations)
+  const exact = parseCode(plain, educations, { 小学以下: '90' })
   // 初中及以下 and 高中/中专 name several levels.
   if (exact !== undefined || /以[上下]|[/或]/.test(plain)) return exact
   return educationLevels.find(([pattern]) => pattern.test(plain))?.[1]

@@ -22,7 +22,7 @@ export const isBlank = (text: string): boolean => /^(|无|暂无|没有|n\/a|nul
 const chineseDigits = '〇一二三四五六七八九'
 
 /** 一九八五年十二月二十一日 as 1985年12月21日. */
-const withArabicDigits = (text: string) =>
+export const withArabicDigits = (text: string): string =>
   text
     .replaceAll(/[零○]/g, '〇')
     .replaceAll(/[〇一二三四五六七八九]/g, (digit) => String(chineseDigits.indexOf(digit)))
@@ -89,16 +89,30 @@ export function parseLandline(text: string): string | undefined {
 
 export type IdentityNumber = { ok: true; value: string; bornOn: string; gender: '1' | '2' } | { ok: false; reason: Words }
 
+/** Excel keeps 15 digits of a number, so an identity number that was ever stored as one ends in 000. */
+export const endsInZeros = (text: string): boolean => text.length === 18 && /^\d{15}000$/.test(text)
+
+/**
+ * Whether the identity numbers of a column were rounded. One rounded number in eleven passes the check, and about one real number in a
+ * thousand ends in 000, so a single cell cannot tell: they count as real when all pass and most of the column ends otherwise.
+ */
+export function hasRoundedNumbers(column: readonly string[]): boolean {
+  const suspect = column.filter(endsInZeros)
+  if (suspect.length === 0) return false
+  return (
+    suspect.some((text) => !checkIdentityNumber(text).ok) || 2 * suspect.length >= column.filter((text) => /^\d{18}$/.test(text)).length
+  )
+}
+
 /** Checks an 18-character identity number (GB 11643-1999) and reads birthday and sex (GB/T 2261.1) from it. */
 export function parseIdentityNumber(text: string): IdentityNumber {
   const value = compact(text).replace(/^'/, '').replaceAll('-', '').replace(/×$/, 'X').toUpperCase()
-  // One in eleven numbers that Excel has rounded still passes the check, so 000 is never accepted.
-  if (/E\+?\d+$|^\d{15}000$/.test(value))
+  if (/E\+?\d+$/.test(value) || (endsInZeros(value) && !checkIdentityNumber(value).ok))
     return {
       ok: false,
       reason: {
-        zh: '身份证号的后三位已被Excel改为0。请把该列设为“文本”后重新录入；号码确实以000结尾的，请在页面上单独登记。',
-        en: 'Excel has replaced the last three digits of the identity number. Format the column as text and enter it again; if it does end in 000, enter the record by hand.',
+        zh: '身份证号的后三位已被Excel改为0。请把该列设为“文本”后重新录入，或在预览中点“修改”填写完整号码。',
+        en: 'Excel has replaced the last three digits of the identity number. Format the column as text and enter it again, or correct the row in the preview.',
       },
     }
   if (value.includes('*'))

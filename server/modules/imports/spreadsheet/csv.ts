@@ -45,6 +45,19 @@ async function* inChunks(text: string): AsyncIterable<Buffer> {
   }
 }
 
+const unmatchedQuote = (line: number): Error =>
+  fileError(
+    `第 ${line} 行的引号不成对，请修改后重新上传。`,
+    `Row ${line} has an unmatched quotation mark. Correct it and upload the file again.`,
+  )
+
+/** Two stray quotation marks in one column are valid CSV, and turn the rows between them into one cell. */
+function holdsWholeRows(cell: string, column: number, width: number, delimiter: string): boolean {
+  if (width < 3 || !cell.includes('\n')) return false
+  const counts = cell.split('\n').map((part) => part.split(delimiter).length)
+  return counts.every((count, n) => count === (n === 0 ? width - column : n === counts.length - 1 ? column + 1 : width))
+}
+
 export async function readCsv(content: string, name: string, builder: WorkbookBuilder): Promise<void> {
   const [directive = '', declared] = /^"?sep=(.)"?\r?\n/i.exec(content) ?? []
   const text = content.slice(directive.length)
@@ -53,7 +66,7 @@ export async function readCsv(content: string, name: string, builder: WorkbookBu
   // Empty lines at the end are common after Excel, and slow to parse by the million.
   let end = text.length
   while (end > 0 && `${delimiter}\r\n`.includes(text[end - 1] ?? '')) end--
-  // A file that has 1985.10 or 1985.03 has not been through Excel as numbers, so its 1985.1 is January.
+  // A file that has 1985.10 has not been through Excel as numbers, so its 1985.1 is January.
   const keepsZeros = /(?<![\d.])(19|20)\d\d\.10(?![\d.])/.test(text)
   const sheet = builder.addSheet(name)
   const parser = parse({
@@ -71,6 +84,7 @@ export async function readCsv(content: string, name: string, builder: WorkbookBu
       if (++line > 1_048_576) throw limitExceeded('rows')
       record.forEach((raw, column) => {
         if (column === limits.columns && raw.replaceAll(delimiter, '') === '') return
+        if (holdsWholeRows(raw, column, record.length, delimiter)) throw unmatchedQuote(line)
         // Exports write ="0123" to keep Excel from reading a number.
         const value = cleanText(raw.startsWith('="') && raw.endsWith('"') ? raw.slice(2, -1) : raw)
         const row = builder.setCell(sheet, line, column, value)
@@ -79,10 +93,6 @@ export async function readCsv(content: string, name: string, builder: WorkbookBu
     }
   } catch (error) {
     if (!(error instanceof CsvError)) throw error
-    const at = parser.info.records + 1
-    throw fileError(
-      `第 ${at} 行的引号不成对，请修改后重新上传。`,
-      `Row ${at} has an unmatched quotation mark. Correct it and upload the file again.`,
-    )
+    throw unmatchedQuote(parser.info.records + 1)
   }
 }

@@ -19,6 +19,9 @@ const headingKey = (text: string) =>
     .replaceAll(/[\]】]/g, ')')
     .toLowerCase()
 
+/** The name or number of such a person must not be taken for that of the row's own. */
+const otherPerson = /家属|家庭成员|亲属|配偶|子女|父母|监护人|介绍人|培养人|联系人|代理人|代办人|经办人/
+
 /** A lower rank is a better match. */
 interface Match {
   key: string
@@ -38,13 +41,17 @@ export class HeadingMatcher {
     return (this.#index.get(name) ?? []).map(({ key, rank }) => ({ key, rank: rank + penalty }))
   }
 
+  #isOtherPerson(heading: string): boolean {
+    return otherPerson.test(headingKey(heading)) && !this.#index.has(headingKey(heading))
+  }
+
   /** A heading may be numbered (3.性别), explain itself (姓名（必填）) or be narrowed (联系电话（固定电话）). */
   match(text: string): Match[] {
     if (text === '' || text.length > 200) return []
     const name = headingKey(text).replace(/^\d{1,2}[.、]/, '')
     if (!name.includes('(')) return this.#find(name, 0)
     const [, outer = '', inner = ''] = /^([^(]*)\(([^)]*)/.exec(name) ?? []
-    const outerMatches = this.#find(outer, 200)
+    const outerMatches = this.#isOtherPerson(inner) ? [] : this.#find(outer, 200)
     return [...this.#find(name, 0), ...(outerMatches.length > 0 ? this.#find(inner, 100) : []), ...outerMatches]
   }
 
@@ -58,7 +65,8 @@ export class HeadingMatcher {
     const candidates = headings.flatMap((parts, column) => {
       const parent = parts.at(-2)
       const isOnlyChild = parent !== undefined && headings.filter((other) => other.at(-2) === parent).length === 1
-      const names = [parts.join(''), parts.at(-1) ?? '', isOnlyChild ? parent : '']
+      const isOwn = !parts.some((part) => this.#isOtherPerson(part))
+      const names = isOwn ? [parts.join(''), parts.at(-1) ?? '', isOnlyChild ? parent : ''] : [parts.join('')]
       return names.flatMap((name, n) => this.match(name).map(({ key, rank }) => ({ key, column, rank: rank + 1000 * n })))
     })
     const columns = headings.map((): string | null => null)

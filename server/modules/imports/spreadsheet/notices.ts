@@ -42,10 +42,20 @@ const excerpt = (text: string) =>
 
 const listOf = (lines: readonly number[]) => lines.slice(0, 200).join(', ') + (lines.length > 200 ? ' …' : '')
 
+const notCurrent =
+  /^(\d{4}年度?)?(已?(故|去世|死亡|转出|出党|开除|离职|撤销)(党员|人员|党组织|名单|$)|(入党)?积极分子|发展对象|入党申请人)|作废/
+
+/** Why a sheet is left out unless the user selects it, whatever its columns. */
+export function findReasonToSkip({ hidden, name }: Sheet): Words | undefined {
+  if (hidden) return { zh: '该表已隐藏', en: 'it is hidden' }
+  return notCurrent.test(name) ? { zh: '从表名看不是现有的在册名单', en: 'its name suggests that it is not the current list' } : undefined
+}
+
 export function unusedSheet(sheet: Sheet, missing: readonly ImportField[]): Notice {
   const names = namesOf(missing)
-  const [zh, en] = sheet.hidden
-    ? ['：该表已隐藏', ': it is hidden']
+  const reason = findReasonToSkip(sheet)
+  const [zh, en] = reason
+    ? [`：${reason.zh}`, `: ${reason.en}`]
     : missing.length > 0
       ? [`：没有找到${names.zh}列`, `: no column was found for ${names.en}`]
       : ['', '']

@@ -1,6 +1,6 @@
 /** From a workbook to rows: propose a column mapping, apply it, and report everything that is not imported. */
 import type { ImportField, ImportFormat, ParsedRow, SourceRow } from '../definition.ts'
-import { compact, rowError } from './cells.ts'
+import { compact, endsInZeros, hasRoundedNumbers, rowError } from './cells.ts'
 import { findHeader, type Header, headerAround, HeadingMatcher, headingsOf } from './headers.ts'
 import * as notices from './notices.ts'
 import type { Notice } from './notices.ts'
@@ -9,7 +9,7 @@ import { missingResult, type Row, type Sheet, type Workbook } from './workbook.t
 /** How one sheet is read. Plain JSON, which the user may change. */
 export interface SheetMapping extends Header {
   sheet: string
-  /** False for cover sheets, hidden sheets and sheets that lack a required column. */
+  /** False for cover sheets, hidden sheets, lists of former members and sheets that lack a required column. */
   use: boolean
   /** By column, from A: the key of its field, or null when it is not imported. */
   columns: (string | null)[]
@@ -60,7 +60,10 @@ export function proposeMapping(workbook: Workbook, fields: readonly ImportField[
     const columns = matcher.assign(headingsOf(sheet, header, widthOf(sheet)))
     const titles = sheet.rows.filter(({ line }) => line < header.firstLine).flatMap(textsOf)
     const defaults = valuesInTitles(fields, columns, [...titles.toReversed(), sheet.name])
-    const use = !sheet.hidden && columns.some((key) => key !== null) && missingFields(fields, { columns, defaults }).length === 0
+    const use =
+      notices.findReasonToSkip(sheet) === undefined &&
+      columns.some((key) => key !== null) &&
+      missingFields(fields, { columns, defaults }).length === 0
     return { sheet: sheet.name, use, ...header, columns, defaults }
   })
 }
@@ -81,7 +84,7 @@ export function summarizeSheets(workbook: Workbook, mapping: readonly SheetMappi
 
 const totalLabel = /^((合计|总计|小计|共计|total)(:.*|\d.*|人数)?|共\d+.{0,3}|以下空白)$/i
 const footerLabel =
-  /^(注|备注|说明|填表说明|填[表报](人|单位|日期|时间)|制表人?|审核人?|负责人|经办人|联系人|.{0,8}(签字|签名|盖章|公章)\)?):/
+  /^(注|备注|说明|填表说明|填[表报](人|单位|日期|时间)|制表人?|审核人?|负责人|.{0,4}书记|经办人|联系人|.{0,8}(签字|签名|盖章|公章)\)?):/
 const dittoMark = /^(同上|〃|″)$/
 const serialHeading = /^(序号|序|编号|行号|no\.?|#)$/i
 
@@ -117,6 +120,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
   let { columns, defaults, lastLine } = mapping
   let headings = headingsOf(sheet, mapping, width)
   let previous: SourceRow | undefined
+  const isRounded = hasRoundedNumbers(sheet.rows.map(({ cells }) => cells[mapping.columns.indexOf('identityNumber')] ?? ''))
   const headerRow = sheet.rows.find(({ line }) => line === mapping.firstLine)
 
   for (const [index, row] of sheet.rows.entries()) {
@@ -132,7 +136,8 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
         : headerAround(sheet, matcher, index)
       headings = headingsOf(sheet, isSame ? mapping : header, width)
       columns = isSame ? mapping.columns : matcher.assign(headings)
-      lastLine = header.lastLine
+      // Only the first row of a taller header may have been repeated.
+      lastLine = isSame ? Math.min(header.lastLine, headerAround(sheet, matcher, index).lastLine) : header.lastLine
       if (isSame) skipped.push(row)
       else found.push(notices.newHeader(sheet, row))
       continue
@@ -163,6 +168,8 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
     }
     const cells = cellsOf(row, columns, dateKeys, previous)
     for (const [key, value] of Object.entries(defaults)) cells[key] ||= value
+    if (isRounded && endsInZeros(cells.identityNumber ?? ''))
+      cells.identityNumber = Number(cells.identityNumber).toExponential(14).toUpperCase()
     previous = { sheet: sheet.name, line: row.line, cells }
     rows.push(previous)
     if (row.hidden) hidden.push(row.line)

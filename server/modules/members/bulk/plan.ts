@@ -10,7 +10,7 @@ import { checkDates } from '../dates.ts'
 import { plain } from '../list.ts'
 import { listMonthOnly, type MonthOnly, toMonthOnly } from '../monthOnly.ts'
 import { holdsMembers, holdsNone } from '../write.ts'
-import { findRegisteredElsewhere, listCandidates, type MemberFields, type StoredMember } from './stored.ts'
+import { findRegisteredElsewhere, listCandidates, listUsedPhones, type MemberFields, type StoredMember } from './stored.ts'
 
 /** What a row says. A date is YYYY-MM-DD or YYYY-MM; an absent, null or empty value says nothing. Numbers may be masked as in an export. */
 export type RosterValues = Pick<MemberFields, 'name' | 'identityNumber'> & {
@@ -210,6 +210,11 @@ export async function planImport(
   )
   const unknown = rows.filter(({ stored }) => stored === undefined).map(({ entry }) => entry.values.identityNumber)
   const elsewhere = await findRegisteredElsewhere(ctx, secrets, unknown)
+  const phones = await listUsedPhones(
+    ctx,
+    secrets,
+    rows.flatMap(({ entry, stored }) => (stored ? [] : (entry.values.phone ?? []))),
+  )
   const seen = new Set<string>()
 
   return rows.map(({ entry, namesakes, stored }) => {
@@ -250,6 +255,17 @@ export async function planImport(
           'A member has the same name and birthday and another number, so these are two people. If they are one, check the number first.',
         ),
       )
+    if (plan.outcome === 'added' && plan.fields.phone !== null) {
+      if (phones.has(plan.fields.phone))
+        plan.problems.push(
+          warning(
+            'phone',
+            '与另一名党员的手机号相同，只有一人能用它开通账号。',
+            'Another member has this mobile number; only one of them can open an account with it.',
+          ),
+        )
+      phones.add(plan.fields.phone)
+    }
     return plan
   })
 }

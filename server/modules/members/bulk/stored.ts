@@ -63,6 +63,15 @@ export async function listCandidates(
   }))
 }
 
+/** The mobile numbers among these that a member in the caller's scope has. */
+export async function listUsedPhones(ctx: Context, secrets: Secrets, phones: readonly string[]): Promise<Set<string>> {
+  const used = await ctx.query(sql<{ phoneSealed: Buffer }>`
+    select m.phone_sealed from unnest(${phones.flatMap((phone) => secrets.lookups('phone', phone))}::bytea[]) hash,
+      lateral (select path, phone_sealed from members.member where phone_hash = hash offset 0) m
+    where ${ctx.scope.covers(sql`m.path`)}`)
+  return new Set(used.map(({ phoneSealed }) => secrets.open(phoneSealed)))
+}
+
 const daySeconds = 86_400
 
 const isWithinLimit = (counting: Promise<void>): Promise<boolean> =>

@@ -24,7 +24,8 @@ begin
         and has_table_privilege(c.oid, 'select')
         and a.attname in ('organisation_id', 'node_id', 'received_by', 'about_id', 'other_id', 'unit_id', 'holder_id', 'host_id', 'branch_id',
           'group_id', 'issuer_id')) r
-    where name not in ('platform.event', 'members.tally', 'exchange.roster_due', 'organisations.affiliation', 'organisations.term')
+    where name not in ('platform.event', 'members.tally', 'exchange.roster_due', 'organisations.affiliation', 'organisations.term',
+        'identity.post_proposal')
       and (not keyed_only or (keyed and name <> 'platform.agreement'))
   loop
     return query execute format('select distinct %1$I from %2$s where %1$I in (select unnest($1)) and %3$s', ref.attname, ref.relation,
