@@ -17,15 +17,26 @@ test('the directory shows who stands in for an office without staff, and an agen
   await row.getByText('金平县水务局').click()
   await page.getByLabel('机构名称').fill('金平县水利局')
   await looked(page, 'directory-edit')
+  // Saving ends only when the open agency has been read again; the next form is opened before that.
+  const reread = Promise.withResolvers<void>()
+  await page.route(/\/api\/.*[?&]id=/, (route) => reread.promise.then(() => route.continue()))
   await page.getByRole('button', { name: '保存' }).click()
   await page.getByRole('row', { name: /金平县水利局/ }).waitFor()
 
   await page.getByRole('button', { name: '新增机构' }).click()
+  reread.resolve()
   await page.getByLabel('机构名称').fill('金平县气象局')
   await page.getByLabel('所在地区').fill('金平县')
   await page.getByTitle('红河州 金平县').click()
   await page.getByRole('button', { name: '保存' }).click()
   await page.getByRole('row', { name: /金平县气象局/ }).waitFor()
+
+  await page.getByRole('button', { name: '行政区划' }).click()
+  await page.getByLabel('区划代码').fill('532530102299')
+  await page.getByLabel('新名称').fill('金平县安置社区')
+  await looked(page, 'directory-area')
+  await page.getByRole('button', { name: '保存' }).click()
+  await page.getByRole('row', { name: /安置社区便民服务站/ }).waitFor()
 
   await page.getByRole('button', { name: '服务范围' }).click()
   await page.getByLabel('西界（东经）').fill('97.5')

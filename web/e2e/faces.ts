@@ -147,7 +147,7 @@ async function tellRefused(context: BrowserContext, tell: (what: string) => void
 }
 
 /** A button that is at work ignores a press. People see it spin and wait; a story waits for what takes no pointer. */
-const waitForBusyButtons = (context: BrowserContext) =>
+export const waitForBusyButtons = (context: BrowserContext) =>
   context.addInitScript(() => {
     const sheet = new CSSStyleSheet()
     sheet.replaceSync('.ant-btn-loading { pointer-events: none }')

@@ -28,14 +28,17 @@ const isRadar = (address: string) => /^\/console\/o\/.*\/transfers$/.test(addres
 /** Pages of the office that assesses. */
 const isAssessing = (address: string) => /^\/console\/(scheme$|\w+\?assessment=)/.test(address)
 
+/** Pages of the administrators. */
+const isSettings = (address: string) => /^\/console\/(holidays|post-batches|directory|setup|sms)\b/.test(address)
+
 let faces: Faces
 beforeAll(async () => {
   faces = await openFaces()
 }, 180_000)
 afterAll(() => faces.close())
 
-/** These speak to other systems, by addresses that are no pages. */
-const toOthers = ['server/modules/partners/announce.ts', 'server/modules/maps/tiles.ts']
+/** Files whose paths are no pages: addresses of other systems, of icons, and paths in the agency tree. */
+const toOthers = ['partners/announce', 'maps/tiles', 'setup/branding', 'agencies/staffing'].map((file) => `server/modules/${file}.ts`)
 
 /** Their pages exist on the intranet only: two-zones.test.ts goes to some of them from 今天. */
 const isInner = (path: string) => innerModules.some(({ name }) => path.startsWith(`server/modules/${name}/`))
@@ -103,7 +106,7 @@ test('every address that a notice carries opens a page, on the phone and on the 
     (address) => !address.startsWith('/console/cases') && ![ofHeads, ofStock, ofRound, ofExchange, ofInnerRoles].includes(address),
   )
   const hrefs = common
-    .filter((address) => !isRadar(address) && !isAssessing(address) && !isOfExperts(address))
+    .filter((address) => !isRadar(address) && !isAssessing(address) && !isOfExperts(address) && !isSettings(address))
     .map((address) => filled(address, organisationId))
   await tellAll(hrefs, accountId)
   await phone.goto(`${faces.url}/notices`)
@@ -124,4 +127,9 @@ test('every address that a notice carries opens a page, on the phone and on the 
   }
   const agent = await faces.openAs('盘秀英', ofRound, { size: 'console' })
   await agent.locator('.tabs [aria-current]').getByText('上门清单').waitFor()
+  const top = await faces.openAs('王海燕', '/console', { size: 'console' })
+  for (const address of common.filter(isSettings)) {
+    await top.goto(`${faces.url}${filled(address, organisationId)}`)
+    await top.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
+  }
 }, 300_000)

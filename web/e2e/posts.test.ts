@@ -36,7 +36,9 @@ async function prove(page: Page): Promise<void> {
 
 test('a post with reach is given by two people and ended by one, who sees first what it means', { timeout: 300_000 }, async () => {
   const page = await faces.openAs('孙静', '/console', { size: 'console' })
-  await page.getByText('现在没有等您办的事').waitFor()
+  await page.getByRole('region', { name: '等您办的' }).waitFor()
+  await settled(page)
+  expect(await page.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').count()).toBe(0)
   await toPage(page, '安全')
   await rows(page).first().waitFor()
   await page.getByRole('combobox', { name: '党组织' }).fill('金水河镇党委')

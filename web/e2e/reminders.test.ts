@@ -81,7 +81,7 @@ test('a secretary of 65 is told, reads large or listens, and finds whom to ring'
     }
   })
   const pushed = {
-    title: { zh: '一公里', en: 'Yigongli' },
+    title: { zh: '消息提醒', en: 'Notification' },
     body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
     href: '/notices',
   }
@@ -89,5 +89,5 @@ test('a secretary of 65 is told, reads large or listens, and finds whom to ring'
   await session.send('ServiceWorker.deliverPushMessage', { origin: faces.url, registrationId: await found, data })
   await expect
     .poll(() => worker?.evaluate(() => (globalThis as unknown as { shown: unknown[] }).shown))
-    .toEqual([{ title: '一公里', body: '有新的提醒，打开看看。', href: '/notices' }])
+    .toEqual([{ title: '消息提醒', body: '有新的提醒，打开看看。', href: '/notices' }])
 }, 180_000)
