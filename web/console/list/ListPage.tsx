@@ -1,7 +1,7 @@
 /** A list page: filters, what can be done, the rows, and what stands open beside them. All but the rows is kept in the address. */
 import { PlusOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
-import { type ReactNode, useEffect, useRef } from 'react'
+import type { ReactNode } from 'react'
 import { showExactly } from '../../shared/dates.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -77,12 +77,9 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
   const open: Open<Name> = (name, id) => address.set(Object.fromEntries(names.map((each) => [each, each === name ? id : undefined])))
   const name = names.find((each) => address.get(each) !== undefined)
   const id = name === undefined ? undefined : address.get(name)
-  const key = `${name}~${id}`
-  const latestKey = useRef(key)
-  useEffect(() => void (latestKey.current = key), [key])
   // A form closes its pane when saving ends. By then the user may have opened another pane, which must stay.
   const openFromPane: Open<Name> = (next, nextId) => {
-    if (next !== undefined || latestKey.current === key) open(next, nextId)
+    if (next !== undefined || new URLSearchParams(location.search).get(name ?? '') === id) open(next, nextId)
   }
   const pane = name !== undefined && id !== undefined && beside[name](id, openFromPane)
   const main = adds && { ...adds, onAct: () => open('new' as Name, adds.newId?.() ?? 'yes') }
@@ -97,7 +94,7 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
           <Listing {...list} openId={pane && name === names[0] ? id : undefined} onOpen={(row) => open(names[0], list.idOf(row))} />
         </>
       }
-      record={pane ? { ...pane, key } : null}
+      record={pane ? { ...pane, key: `${name}~${id}` } : null}
       onClose={() => open()}
     />
   )

@@ -266,7 +266,7 @@ test('a list of posts is read with the titles that offices write', async () => {
 })
 
 test('a missing column is no warning in every row, but a shared mobile number is one', async () => {
-  const rows = [person('共甲', '老刘村党支部'), person('共乙', '老刘村党支部')].map(({ 民族: _, 转正日期: __, ...row }) => ({
+  const rows = [person('共甲', '老刘村党支部'), person('共乙', '老刘村党支部')].map(({ 民族: _ethnicity, 转正日期: _date, ...row }) => ({
     ...row,
     手机号: '13500000009',
   }))
