@@ -23,7 +23,7 @@ const gates = [
 const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,video,bundle,go-live}.test.ts']
 
 /** Needs a spreadsheet program, and neither database nor pages. */
-const office = ['server/modules/cadres/form/office.test.ts']
+const office = ['server/modules/intranet/cadres/form/office.test.ts']
 
 /** Long, and about processes, chance or who may ask rather than about SQL: they are not repeated on a second PostgreSQL. */
 const onlyOnce = ['server/{main,postgres,station/station,test/access,test/lives}.test.ts', 'server/modules/*/{histories,protocol}.test.ts']

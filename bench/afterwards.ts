@@ -1,5 +1,5 @@
 /** After the kills: is everything that was acknowledged there once, and nothing by halves? Each question counts what is wrong. */
-import { findDrift } from '#overview'
+import { findDrift } from '#modules/portal/overview'
 import {
   catchUp,
   type Context,

@@ -3,8 +3,8 @@
  * is old enough. Half are subsidies (eight entries, five offices), half senior cards (two). The people are invented and their numbers impossible.
  */
 import { randomUUID } from 'node:crypto'
-import { agencies, agencyId } from '#agencies'
-import { type EntryRow, newKey, sealAnswers, sealPacked } from '#cases'
+import { agencies, agencyId } from '#modules/directory/agencies'
+import { type EntryRow, newKey, sealAnswers, sealPacked } from '#modules/core/cases'
 import { type Context, makeToken, openPool, readSecrets, type Services, sql, transact } from '#platform'
 import type { Answers } from '#procedures'
 import { checkCharacter, count, everywhere } from '#rules'

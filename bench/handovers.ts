@@ -45,7 +45,7 @@ const opened: Life = {
   entries: [{ step: 'open', side: 'reporter', who: '', on, state: 'NEW' }],
 }
 
-/** One report until it is fixed. `final` and `contested` are brought as in server/modules/reports/steps.ts. */
+/** One report until it is fixed. `final` and `contested` are brought as in server/modules/public-services/reports/steps.ts. */
 function live(dice: Dice, odds: typeof assumed) {
   const defined = findProcedure('report')
   if (defined === undefined) throw new Error('no procedure for reports')

@@ -1,7 +1,7 @@
 /** Builds the organisations, members and gatherings of a province, set-based; the people are invented and their numbers impossible. */
 import { randomUUID } from 'node:crypto'
-import { areas, listLevel } from '#areas'
-import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#organisations'
+import { areas, listLevel } from '#modules/directory/areas'
+import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
 import { type Context, openPool, sql, transact } from '#platform'
 
 export interface Size {

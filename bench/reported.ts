@@ -1,6 +1,6 @@
 /** Three years of reports in a province, set-based, and what offices and residents of its largest county wait for. */
-import { agencies, agencyId } from '#agencies'
-import { reportCounts, reportViews } from '#contract/dispatch'
+import { agencies, agencyId } from '#modules/directory/agencies'
+import { reportCounts, reportViews } from '#contract/public-services/dispatch'
 import { type Context, sql } from '#platform'
 import { categories } from '#procedures/reports'
 import { addMonths, dayOf } from '#rules'

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import manifest from '../package.json' with { type: 'json' }
 import { keyFileOf, readKeys } from '#platform'
-import { faces } from '../server/faces.ts'
+import { faces } from '../server/staticPages.ts'
 
 export interface Running {
   port: number

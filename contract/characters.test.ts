@@ -1,7 +1,7 @@
 /** Seen to fail: with `slice`, which leaves half of a character at the end, and with `max`, which counts 𠮷 twice. */
 import { expect, test } from 'vitest'
 import { bytesOf, cut } from './characters.ts'
-import { line, text } from './words.ts'
+import { line, text } from './schemas.ts'
 
 test('a text is cut between whole characters, by number or by bytes', () => {
   expect(cut('一二𠮷三', 3)).toBe('一二𠮷')

@@ -1,11 +1,11 @@
 /** The promises that only the intranet makes, and which of the others it keeps too. Nothing that the extranet loads imports this (docs/adr/0042). */
-import * as appointments from './appointments.ts'
-import * as cadres from './cadres.ts'
-import * as dossier from './dossier.ts'
+import * as appointments from './intranet/appointments.ts'
+import * as cadres from './intranet/cadres.ts'
+import * as dossier from './intranet/dossier.ts'
 import { operations, operationsOf } from './index.ts'
-import * as judging from './judging.ts'
+import * as judging from './intranet/judging.ts'
 import type { Operation } from './operation.ts'
-import * as servants from './servants.ts'
+import * as servants from './intranet/servants.ts'
 
 export const innerContracts: object[] = [appointments, cadres, dossier, servants, judging]
 

@@ -1,11 +1,11 @@
 /**
- * 站点主机: what a station node answers by itself, beside the queue of stations.ts (docs/adr/0031). The platform has none of these operations, so they are not in
+ * 站点主机: what a station node answers by itself, beside the queue of public-services/stations.ts (docs/adr/0031). The platform has none of these operations, so they are not in
  * its list or its OpenAPI file.
  */
 import { z } from 'zod'
 import { operation } from './operation.ts'
-import { mostSealedBytes } from './packages.ts'
-import { Done, Id, idParams } from './words.ts'
+import { mostSealedBytes } from './portal/packages.ts'
+import { Done, Id, idParams } from './schemas.ts'
 
 /** A node sets this cookie with the pages it passes on. It holds the platform's own address. */
 export const nodeCookie = 'yigongli-node'

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
 import { contracts, operations } from './index.ts'
 import type { Operation } from './operation.ts'
-import * as words from './words.ts'
+import * as words from './schemas.ts'
 
 /** JSON as it stands in the document. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }

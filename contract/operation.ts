@@ -89,7 +89,7 @@ export interface Operation<
   stream?: true
   /** The path stands at the root of the server instead of below `/api`: for programs of others, such as calendars. */
   root?: true
-  /** May be done without a network and arrive later, as an act (contract/sync.ts). */
+  /** May be done without a network and arrive later, as an act (contract/portal/sync.ts). */
   offline?: true
   /** Pages call it without cookie, device and post, so that nothing on the way can tell who asks. */
   nameless?: true

@@ -1,10 +1,10 @@
 /** What the tables of steps say is what the operations ask for. Seen to fail with `archive` open to whoever writes. */
 import { expect, test } from 'vitest'
-import * as attendance from '#contract/attendance'
-import * as meetings from '#contract/meetings'
+import * as attendance from '#contract/party-life/attendance'
+import * as meetings from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
-import * as record from '#contract/record'
-import * as reviews from '#contract/reviews'
+import * as record from '#contract/party-life/record'
+import * as reviews from '#contract/party-life/reviews'
 import { gatheringSteps, reviewSteps } from '#contract/steps'
 
 const ofGatherings: Record<keyof typeof gatheringSteps, Operation> = {

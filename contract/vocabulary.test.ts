@@ -12,7 +12,7 @@ import { z } from 'zod'
 import { floatActions, floatStates } from '#rules'
 import { operations } from './index.ts'
 import { innerOperations } from './intranet.ts'
-import { gatheringStates } from './meetings.ts'
+import { gatheringStates } from './party-life/meetings.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
 const home = fileURLToPath(new URL('..', import.meta.url))
@@ -104,7 +104,7 @@ test('no second list says the same words', () => {
       (path) =>
         /\.(tsx?|json)$/.test(path) &&
         // The catalogue asks whether a child is a boy or a girl, and may know nothing of the intranet's words.
-        !['rules/gatheringKinds.ts', 'rules/dues.ts', 'procedures/services/catalogue/questions.ts'].includes(path) &&
+        !['rules/party-life/gatheringKinds.ts', 'rules/membership/dues.ts', 'procedures/services/catalogue/questions.ts'].includes(path) &&
         !/\.test\.|\/(dist|e2e|node_modules)\//.test(path),
     )
   expect(sources.length).toBeGreaterThan(500)

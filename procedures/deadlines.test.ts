@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { dueAfter, type Entry } from './index.ts'
 import { findProcedure } from './definitions.ts'
-import { clocksOf } from './machine.ts'
+import { clocksOf } from './engine/machine.ts'
 
 const at = '530602'
 

@@ -1,6 +1,17 @@
 /** The procedures' door for everybody, phones too: what may be done, asked and refused, from definitions whose conditions were checked. */
-export { type Carried, holds, run } from './carried.ts'
-export { type Due, dueAfter, isExact, nextWorkingDay, remindDaysOf, sourceOf, type Stop, type Time, timeInWords, timeOf } from './clock.ts'
+export { type Carried, holds, run } from './engine/compiledCondition.ts'
+export {
+  type Due,
+  dueAfter,
+  isExact,
+  nextWorkingDay,
+  remindDaysOf,
+  sourceOf,
+  type Stop,
+  type Time,
+  timeInWords,
+  timeOf,
+} from './engine/clock.ts'
 export {
   ageOn,
   amiss,
@@ -21,8 +32,8 @@ export {
   isMember,
   isSentence,
   membersIn,
-} from './form.ts'
-export { childIn, isPerson, peopleIn, subjectOf } from './person.ts'
+} from './engine/form.ts'
+export { childIn, isPerson, peopleIn, subjectOf } from './engine/person.ts'
 export {
   type Act,
   after,
@@ -44,7 +55,7 @@ export {
   type Wait,
   waitOf,
   waitsFor,
-} from './machine.ts'
+} from './engine/machine.ts'
 export {
   type Attached,
   belongsTo,
@@ -67,9 +78,9 @@ export {
   type State,
   type Step,
   waysOf,
-} from './procedure.ts'
-export { type Findable, findable, findAmong } from './search.ts'
-export { boundariesIn } from './geojson.ts'
+} from './engine/procedure.ts'
+export { type Findable, findable, findAmong } from './engine/search.ts'
+export { boundariesIn } from './engine/geojson.ts'
 export {
   degreeMetres,
   groundAsText,
@@ -81,8 +92,8 @@ export {
   rounded,
   type Spot,
   spotsIn,
-} from './ground.ts'
-export { nameField, type Register } from './register.ts'
+} from './engine/ground.ts'
+export { nameField, type Register } from './engine/register.ts'
 export {
   answerIn,
   answersIn,
@@ -99,4 +110,4 @@ export {
   unitHead,
   untilHead,
   versionHead,
-} from './sheet.ts'
+} from './engine/sheet.ts'

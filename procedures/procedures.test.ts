@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { Environment } from '@marcbachmann/cel-js'
 import { addDays } from '#rules'
 import { describe, expect, test } from 'vitest'
-import { checker, compile } from './conditions.ts'
+import { checker, compile } from './engine/conditions.ts'
 import { findProcedure, findRegister, procedures, registers, written } from './definitions.ts'
 import {
   type Act,
@@ -25,8 +25,8 @@ import {
   waitsFor,
 } from './index.ts'
 import { innerProcedures } from './intranet/index.ts'
-import { lint } from './lint.ts'
-import { type Field, type Form, partsOf, type Procedure } from './procedure.ts'
+import { lint } from './engine/lint.ts'
+import { type Field, type Form, partsOf, type Procedure } from './engine/procedure.ts'
 import published from './published.json' with { type: 'json' }
 
 const ofBothZones = [...written, ...innerProcedures]

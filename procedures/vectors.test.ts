@@ -1,7 +1,7 @@
 /** The licence clock of the domain reference, by the clock that cases run on: in Node, and in Chromium by `web/e2e/vectors.test.ts`. */
 import { expect, test } from 'vitest'
 import { count } from '#rules'
-import { dueAfter, timeOf } from './clock.ts'
+import { dueAfter, timeOf } from './engine/clock.ts'
 
 const when = { on: '2026-03-02', at: '532530' }
 

@@ -1,5 +1,5 @@
 /** Reading and checking one year's holiday schedule. The console and the server run the same checks. */
-import type { Misfit } from './amiss.ts'
+import type { Misfit } from './party-life/violations.ts'
 import { lawfulDays } from './calendar.ts'
 import { addDays, daysFrom, isDay } from './dates.ts'
 import type { HolidaySchedule } from './enteredSchedules.ts'

@@ -1,5 +1,5 @@
 /** The rules' door: pure functions over `rules.json`, the same on the phone, in the server and in the tests. */
-export { isSized, lacksSecretary, organisationFindings } from './findings.ts'
+export { isSized, lacksSecretary, organisationFindings } from './directory/findings.ts'
 export {
   adultFrom,
   approvalBy,
@@ -16,7 +16,7 @@ export {
   motionInWords,
   namedIn,
   settlementBy,
-} from './admission.ts'
+} from './membership/admission.ts'
 export { dated, probationEnds, probationExtendedUntil, talkBy, targetFrom, remindOn } from './deadlines.ts'
 export { addDays, addMonths, addYears, dayInWords, dayOf, daysFrom, endOfMonth, isDay } from './dates.ts'
 export {
@@ -29,7 +29,7 @@ export {
   type OnRecord,
   type OwedDuty,
   recordsLookedAt,
-} from './duties.ts'
+} from './party-life/duties.ts'
 export {
   declaredAmiss,
   duesCategories,
@@ -48,17 +48,26 @@ export {
   paidThrough,
   toPay,
   voluntaryDues,
-} from './dues.ts'
-export { type Given, standingOut, whatChanged } from './calibration.ts'
+} from './membership/dues.ts'
+export { type Given, standingOut, whatChanged } from './appraisal/calibration.ts'
 export { tooPersonal } from './desensitised.ts'
-export { Dice } from './dice.ts'
-export { drawPanels, drawReplacement } from './panels.ts'
-export { solveSchedule } from './schedule.ts'
-export { clashes, clockOf, expertHours, momentOn, type Placed, scheduleAround, startsOf } from './sittings.ts'
-export { committeesOf } from './terms.ts'
-export { leastCandidates } from './candidates.ts'
-export { committeeAdvice, electionTiming, extensionOf } from './electionDays.ts'
-export { type Counted, judgeCount, judgeFewer, judgeSitting, type Round, type Tally, tellersAmiss, toWin } from './electionCount.ts'
+export { Dice } from './seededRandom.ts'
+export { drawPanels, drawReplacement } from './appraisal/panels.ts'
+export { solveSchedule } from './appraisal/schedule.ts'
+export { clashes, clockOf, expertHours, momentOn, type Placed, scheduleAround, startsOf } from './appraisal/sittings.ts'
+export { committeesOf } from './directory/terms.ts'
+export { leastCandidates } from './membership/candidates.ts'
+export { committeeAdvice, electionTiming, extensionOf } from './membership/electionDays.ts'
+export {
+  type Counted,
+  judgeCount,
+  judgeFewer,
+  judgeSitting,
+  type Round,
+  type Tally,
+  tellersAmiss,
+  toWin,
+} from './membership/electionCount.ts'
 export {
   type Course,
   courseOf,
@@ -69,18 +78,28 @@ export {
   type Slate,
   slateAmiss,
   tellersAmong,
-} from './electionCourse.ts'
-export { byStrokes } from './strokes.ts'
-export { type GatheringKind, gatheringKinds, isForSome, kindOf } from './gatheringKinds.ts'
-export { helpFor } from './dutiesHelp.ts'
-export { type GatheringState, isAhead, isGoing, isOver, isSettled } from './phases.ts'
-export { canCarry, cheapestWay, type Way, wayInWords } from './dutiesWay.ts'
+} from './membership/electionCourse.ts'
+export { byStrokes } from './membership/strokes.ts'
+export { type GatheringKind, gatheringKinds, isForSome, kindOf } from './party-life/gatheringKinds.ts'
+export { helpFor } from './party-life/dutiesHelp.ts'
+export { type GatheringState, isAhead, isGoing, isOver, isSettled } from './party-life/phases.ts'
+export { canCarry, cheapestWay, type Way, wayInWords } from './party-life/dutiesSuggestion.ts'
 export { checkCharacter, checkIdentityNumber, isCreditCode, maskIdentity, maskPhone } from './identity.ts'
-export { type Advice, earlierRecords, proposedEnd, recordAdvice, textOf } from './check.ts'
-export { committeeQuorum, electionQuorum, isFew, meetingQuorum, readVerdict, withoutQuorum } from './quorum.ts'
-export { departureAmiss, endAmiss, heldAmiss, isLateEntry, type Misfit, planAmiss, rollAmiss, timesAmiss, visitAmiss } from './amiss.ts'
-export { decidersAt, isOfCommittee, liveVerdicts, verdictOn, whenHeld } from './verdicts.ts'
-export { type Deciders, type Heads, headsOf, judgeVote, papersSentence, votesAmiss } from './quorumVote.ts'
+export { type Advice, earlierRecords, proposedEnd, recordAdvice, textOf } from './party-life/check.ts'
+export { committeeQuorum, electionQuorum, isFew, meetingQuorum, readVerdict, withoutQuorum } from './party-life/quorum.ts'
+export {
+  departureAmiss,
+  endAmiss,
+  heldAmiss,
+  isLateEntry,
+  type Misfit,
+  planAmiss,
+  rollAmiss,
+  timesAmiss,
+  visitAmiss,
+} from './party-life/violations.ts'
+export { decidersAt, isOfCommittee, liveVerdicts, verdictOn, whenHeld } from './party-life/verdicts.ts'
+export { type Deciders, type Heads, headsOf, judgeVote, papersSentence, votesAmiss } from './party-life/quorumVote.ts'
 export {
   ballotsToCount,
   excellentQuota,
@@ -89,11 +108,11 @@ export {
   preparationSteps,
   talksAsked,
   votesToShow,
-} from './reviews.ts'
+} from './party-life/reviews.ts'
 export { type Parameter, parametersOf, paramsInWords, valueInWords, withParameter } from './parameters.ts'
 export { provisionAmiss } from './provision.ts'
-export { ageBandOf, ageBands, explainYear, lockBy, yearEnd } from './statistics.ts'
-export { rightsOf } from './rights.ts'
+export { ageBandOf, ageBands, explainYear, lockBy, yearEnd } from './membership/statistics.ts'
+export { rightsOf } from './directory/rights.ts'
 export {
   allRules,
   count,
@@ -113,22 +132,22 @@ export {
   withinEach,
   wordingOf,
 } from './rule.ts'
-export { inHours, type Learned, learningOf, minutesInYear, minutesThatCount, tenthsOf } from './study.ts'
+export { inHours, type Learned, learningOf, minutesInYear, minutesThatCount, tenthsOf } from './party-life/study.ts'
 export { citationIn, cite, citationOf, inChinese, setCitingProvince } from './cite.ts'
-export { arrange, type Arrangement, betterDay, type ProposedAddition, type ProposedGathering } from './arrange.ts'
-export { type Clash, clashesOf, sittingOf, type Surroundings } from './arrangeClash.ts'
-export { type KnownGathering, peopleOf } from './arrangeNeeds.ts'
-export { agendaFor, lectureBy, lecturerIn } from './arrangeWords.ts'
+export { arrange, type Arrangement, betterDay, type ProposedAddition, type ProposedGathering } from './party-life/arrange.ts'
+export { type Clash, clashesOf, sittingOf, type Surroundings } from './party-life/arrangeClash.ts'
+export { type KnownGathering, peopleOf } from './party-life/arrangeNeeds.ts'
+export { agendaFor, lectureBy, lecturerIn } from './party-life/arrangeWords.ts'
 export { addWorkingDays, type CalendarDay, calendarEdition, calendarOf, springFestival, workDay, worksOn } from './calendar.ts'
 export { calendarChanges, changesBetween, isPublished } from './workdays.ts'
 export { type HolidaySchedule, setEnteredSchedules } from './enteredSchedules.ts'
 export { findHolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from './holidaySchedule.ts'
 export { defaultReason, rulesOfProvince } from './defaults.ts'
 export { marketInWords } from './calendarMarket.ts'
-export { daysOfSeries, habitsOf, proposeYear, seriesDayInWords } from './year.ts'
-export { departureAdvice, groupDeparture, homeSeason, lookingFor, passValidUntil, stillToTry, waysToLook } from './floating.ts'
-export { type Credit, creditOf, overlapSentence, type TookPart } from './floatCredits.ts'
-export { type FloatClock, floatClockRules, floatClocks, type FloatFacts } from './floatClocks.ts'
+export { daysOfSeries, habitsOf, proposeYear, seriesDayInWords } from './party-life/year.ts'
+export { departureAdvice, groupDeparture, homeSeason, lookingFor, passValidUntil, stillToTry, waysToLook } from './party-life/floating.ts'
+export { type Credit, creditOf, overlapSentence, type TookPart } from './party-life/floatCredits.ts'
+export { type FloatClock, floatClockRules, floatClocks, type FloatFacts } from './party-life/floatClocks.ts'
 export {
   type FloatAction,
   floatActions,
@@ -144,11 +163,11 @@ export {
   isAnothers,
   isAway,
   type PassState,
-} from './floatSteps.ts'
-export { abroadSuspensionFrom, appealBy, droppedOutFrom, mendedBy } from './standing.ts'
+} from './party-life/floatSteps.ts'
+export { abroadSuspensionFrom, appealBy, droppedOutFrom, mendedBy } from './membership/standing.ts'
 export { type Deadline, removalFrom, suspensionFrom } from './deadlines.ts'
-export { reckonAge } from './threeAges.ts'
-export { letterValidity, receiptBy, yearsOld } from './transfer.ts'
+export { reckonAge } from './intranet/threeAges.ts'
+export { letterValidity, receiptBy, yearsOld } from './membership/transfer.ts'
 export {
   type Band,
   bandOf,
@@ -161,6 +180,6 @@ export {
   panelMean,
   reckon,
   standsOut,
-} from './scoring.ts'
-export { differences, explain, type Finding, isMet, proposedWords, type ToldLine, valueFor } from './feedback.ts'
-export { blinded, conflictOf, nameLeftIn } from './judging.ts'
+} from './appraisal/scoring.ts'
+export { differences, explain, type Finding, isMet, proposedWords, type ToldLine, valueFor } from './appraisal/feedback.ts'
+export { blinded, conflictOf, nameLeftIn } from './intranet/judging.ts'

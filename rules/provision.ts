@@ -2,9 +2,9 @@
  * What a province, prefecture or county may lay down for itself (地方规定): the parameters of a rule that leaves room, from a day that is still to come.
  * What was done before that day stays judged by what held then.
  */
-import type { Misfit } from './amiss.ts'
+import type { Misfit } from './party-life/violations.ts'
 import { isDay } from './dates.ts'
-import { kindFor } from './duties.ts'
+import { kindFor } from './party-life/duties.ts'
 import { isPer, periodOf } from './periods.ts'
 import { findRule, type LocalWording, type Params, rule, type Sentence } from './rule.ts'
 

@@ -2,15 +2,15 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import catalogue from './rules.json' with { type: 'json' }
 import { citationOf, cite, inChinese } from './cite.ts'
-import { type Circumstances, dutiesOf, lookAgainOn } from './duties.ts'
-import { type FloatFacts, floatClocks } from './floatClocks.ts'
-import { waysToLook } from './floating.ts'
+import { type Circumstances, dutiesOf, lookAgainOn } from './party-life/duties.ts'
+import { type FloatFacts, floatClocks } from './party-life/floatClocks.ts'
+import { waysToLook } from './party-life/floating.ts'
 import './intranet.ts'
 import { parametersOf, paramsInWords, withParameter } from './parameters.ts'
 import { provisionAmiss } from './provision.ts'
 import released from './released.json' with { type: 'json' }
 import { allRules, count, everywhere, findRule, holdWordings, type LocalWording, rule, versionOf, wordingOf } from './rule.ts'
-import { dutiesOfYear } from './year.ts'
+import { dutiesOfYear } from './party-life/year.ts'
 
 const when = { on: '2026-03-10', at: '532530' }
 

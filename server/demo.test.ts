@@ -3,7 +3,7 @@
  * production started on a database full of demo accounts.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { house, type TestHouse } from '#house'
+import { house, type TestHouse } from '#test-app'
 import { openPool, readConfig, sql, transact } from '#platform'
 import { isDemo } from './demo.ts'
 

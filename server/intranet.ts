@@ -1,15 +1,15 @@
 /** The house of the intranet. The extranet never loads this file, nor anything that only this file leads to (docs/adr/0042). */
-import { cadres } from '#cadres'
-import { innerActs } from '#contract/inneracts'
+import { cadres } from '#modules/intranet/cadres'
+import { innerActs } from '#contract/portal/intranetAuditActions'
 import { intranetOperations } from '#contract/intranet'
 import type { Module } from '#platform'
 import { addProcedures } from '#procedures/definitions'
 import { innerProcedures } from '#procedures/intranet'
-import { servants } from '#servants'
-import { judging } from './modules/judging/index.ts'
+import { servants } from '#modules/intranet/servants'
+import { judging } from '#modules/intranet/judging'
 import { modules as outer } from './modules.ts'
-import { appointments } from './modules/appointments/index.ts'
-import { addActs } from './modules/identity/index.ts'
+import { appointments } from '#modules/intranet/appointments'
+import { addActs } from '#modules/portal/identity'
 
 /** They come after all others, in the order in which they know each other. */
 export const innerModules: readonly Module[] = [cadres, appointments, servants, judging]

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { house, type TestHouse } from '#house'
+import { house, type TestHouse } from '#test-app'
 import { newKeys, writeKeys } from '#platform'
-import { faces } from './faces.ts'
+import { faces } from './staticPages.ts'
 
 const program = fileURLToPath(new URL('./main.ts', import.meta.url))
 

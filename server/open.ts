@@ -1,6 +1,6 @@
 /** Puts the house together from the configuration: modules, contract, gateways. The server, the commands and the benchmarks open it here. */
 import { readOpenapi } from '#contract/openapi'
-import { findPlaces } from '#agencies'
+import { findPlaces } from '#modules/directory/agencies'
 import {
   migrate,
   migrationFolders,
@@ -15,10 +15,10 @@ import {
   Witness,
   type WitnessPlace,
 } from '#platform'
-import { createSmsGateway } from '#sms'
+import { createSmsGateway } from '#modules/administration/sms'
 import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
-import { partsOf } from './parts.ts'
+import { partsOf } from './zoneModules.ts'
 import { mustBeOfZone } from './zone.ts'
 
 /** The demo shows the code and the reminders on its pages instead; the intranet has passwords and an inbox. */

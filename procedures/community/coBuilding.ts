@@ -1,5 +1,5 @@
 /** 双报到 of a unit: while its agreement with a community holds it is a co-building unit there, and can be called by a whistle. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import { community, reason, withUnits } from './community.ts'
 
 export const coBuilding = procedure({

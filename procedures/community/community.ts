@@ -1,5 +1,5 @@
 /** What the procedures of a community have in common: where they stand on the console, and questions that several ask. */
-import type { Field, Form } from '../procedure.ts'
+import type { Field, Form } from '../engine/procedure.ts'
 
 export const withUnits = { area: 'governance', group: { zh: '吹哨和共建', en: 'Whistle and co-building' } } as const
 export const withResidents = { area: 'governance', group: { zh: '议事和志愿服务', en: 'Topics and volunteers' }, local: true } as const

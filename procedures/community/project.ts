@@ -1,5 +1,5 @@
 /** 需求、项目清单: a need becomes a project when a unit takes it on with a resource. Residents read what it cost, and are heard before it ends. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import { kindsOfHelp, plan, reason, result, timesOfHelp, verdict, withUnits } from './community.ts'
 
 const shown = 'everybody'

@@ -1,6 +1,6 @@
 /** 居民意见 on a topic or a project. The community answers first, so that nothing is shown that insults or names somebody. */
 import type { Sentence } from '#rules'
-import { type Procedure, procedure } from '../procedure.ts'
+import { type Procedure, procedure } from '../engine/procedure.ts'
 import { reason } from './community.ts'
 import { project } from './project.ts'
 import { topic } from './topic.ts'

@@ -1,5 +1,5 @@
 /** 社区议事: what keeps coming back is discussed, planned, done and reviewed, all in sight of the residents. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import { plan, reason, result, verdict, withResidents } from './community.ts'
 
 const shown = 'everybody'

@@ -1,5 +1,5 @@
 /** 双报到 of a member, and volunteer hours. Members alone begin either, and their branch has no part in it. Source: 志愿服务条例 3, 19. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import { community, kindsOfHelp, reason, timesOfHelp, withResidents } from './community.ts'
 
 const sides = { member: { named: 'member' }, community: { may: 'take:case', whose: 'community' }, machine: 'machine' } as const

@@ -1,5 +1,5 @@
 /** 吹哨报到: a community or township calls departments and co-building units. If one refuses, the caller’s superior rules, and the ruling binds. Each unit goes at its own pace, also meanwhile. */
-import { type Form, procedure } from '../procedure.ts'
+import { type Form, procedure } from '../engine/procedure.ts'
 import { reason, result, verdict, withUnits } from './community.ts'
 
 const unit = { type: 'entry', among: { found: 'units' } } as const

@@ -3,7 +3,7 @@
  * 城市居民委员会组织法 34, 36, 党务公开条例 2, 15.
  */
 import { reach } from '../learning/threeReviews.ts'
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 const money = { type: 'money', when: 'answers.kind == "MONEY"' } as const
 const shown = {

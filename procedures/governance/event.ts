@@ -2,7 +2,7 @@
  * 指挥调度: something happens; the township, or the county where it is grave, calls who must go, and says when it is over. Whoever called also has the last word:
  * those who went do not leave before. The county reports it upwards, and its head is told of what is grave. Source: 突发事件应对法 17, 60, 72, 92.
  */
-import { type Field, type Form, procedure } from '../procedure.ts'
+import { type Field, type Form, procedure } from '../engine/procedure.ts'
 import { onDuty } from './duty.ts'
 
 const station = { type: 'entry', among: { register: 'stations' } } as const

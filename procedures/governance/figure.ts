@@ -2,7 +2,7 @@
  * 数字有误: anybody with a post says that a figure is wrong. Numbers are only ever counted from records, so whoever keeps those of that organisation puts the record
  * right, or explains the number. Source: 政务数据共享条例 26.
  */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 const doubted = ['有人对{place}的一个数字提出校核：{figure}。', '提出的人认为应该是：{should}。']
 const corrected = {

@@ -1,5 +1,5 @@
 /** 交接班: whoever ends a shift writes down what happened and what is left; whoever comes next says that they have it. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import { onDuty } from './duty.ts'
 
 export const handover = procedure({

@@ -1,5 +1,5 @@
-/** 报材料: what was asked for in a request that stands, reported where it was read. Whoever asked has it at once. Who owes it when: server/modules/cases/owed.ts. */
-import { procedure } from '../procedure.ts'
+/** 报材料: what was asked for in a request that stands, reported where it was read. Whoever asked has it at once. Who owes it when: server/modules/core/cases/reporting/dueSubmissions.ts. */
+import { procedure } from '../engine/procedure.ts'
 
 export const infoAnswer = procedure({
   code: 'info-answer',

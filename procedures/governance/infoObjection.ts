@@ -2,7 +2,7 @@
  * 对要材料提意见: whoever has to report something says why they should not. Whoever asks for it answers; who is not content asks the next level, once. Offices never
  * learn who it was.
  */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const infoObjection = procedure({
   code: 'info-objection',

@@ -2,7 +2,7 @@
  * 向下要材料: whoever wants something reported from below says so first. What is on record is not asked for again; the rest another person agrees to, those below
  * read what it costs them, and it ends on its day. Source: 整治形式主义为基层减负若干规定 (2024).
  */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 const when = 'size(answers.rest) > 0'
 
@@ -119,7 +119,7 @@ export const infoRequest = procedure({
         between: [1, 10_000],
         when,
       },
-      // Counted from the tree and the calendar, so that the price is that of what is really asked (server/modules/cases/requests.ts).
+      // Counted from the tree and the calendar, so that the price is that of what is really asked (server/modules/core/cases/reporting/requests.ts).
       whom: { words: { zh: '谁报', en: 'Who reports' }, type: 'text', brought: true, listed: true },
       units: { words: { zh: '几个单位报', en: 'Units' }, type: 'number', brought: true },
       dueBy: { words: { zh: '哪天前报', en: 'Due each time' }, type: 'text', brought: true, listed: true },

@@ -1,5 +1,5 @@
 /** 村务广播申请: a member asks that something be announced over the village loudspeaker; the branch checks it, and what concerns money the secretary agrees to. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const loudspeaker = procedure({
   code: 'loudspeaker',

@@ -1,5 +1,5 @@
 /** 公开事项提问: anybody who reads what was disclosed asks; whoever disclosed it answers in time, and the answer stands beside it for all unless it names others. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const openQuestion = procedure({
   code: 'open-question',

@@ -1,5 +1,5 @@
 /** 借用活动室: a member asks for the activity room of the branch, whoever looks after it answers. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const roomLoan = procedure({
   code: 'room-loan',

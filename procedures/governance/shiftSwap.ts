@@ -1,5 +1,5 @@
 /** 换班: somebody cannot take a shift, and asks. Whoever leads allows it, so that nobody gives away the shift of another; then it is whose who says so, and the roster too. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import { onDuty } from './duty.ts'
 
 export const shiftSwap = procedure({

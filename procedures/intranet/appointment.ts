@@ -1,5 +1,5 @@
-/** 选拔任用: from the motion to the end of probation. Checks, days and what is written into the file: server/modules/appointments. */
-import { procedure, say } from '../procedure.ts'
+/** 选拔任用: from the motion to the end of probation. Checks, days and what is written into the file: server/modules/intranet/appointments. */
+import { procedure, say } from '../engine/procedure.ts'
 
 const heads = { type: 'number', between: [0, 99] } as const
 const brought = { type: 'text', brought: true, optional: true } as const

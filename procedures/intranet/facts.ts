@@ -1,9 +1,9 @@
 /** What each kind of fact in a person's file says, beside its first and last day. They are forms, so the pages and the checks of cases serve them too. */
 import { ethnicities } from '#contract/codes'
-import { type FactKind, levels } from '#contract/personnel'
+import { type FactKind, levels } from '#contract/intranet/personnel'
 import { grades } from '#rules/grades'
-import type { Carried } from '../carried.ts'
-import { type Field, type Form, say } from '../procedure.ts'
+import type { Carried } from '../engine/compiledCondition.ts'
+import { type Field, type Form, say } from '../engine/procedure.ts'
 
 type Asked = Field<Carried>
 const optional = { optional: true } as const

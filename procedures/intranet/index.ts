@@ -1,5 +1,5 @@
 /** The door of what is defined for the intranet alone. A definition is one line here. */
-import type { Procedure } from '../procedure.ts'
+import type { Procedure } from '../engine/procedure.ts'
 import { cadreAppointment } from './appointment.ts'
 import { cadreTravel } from './travel.ts'
 import { ofServants } from './servants.ts'

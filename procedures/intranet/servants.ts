@@ -1,6 +1,6 @@
-/** What is decided about civil servants: the office writes it down, its head decides. Checks and facts: server/modules/servants. */
+/** What is decided about civil servants: the office writes it down, its head decides. Checks and facts: server/modules/intranet/servants. */
 import { grades } from '#rules/grades'
-import { type Field, procedure, say } from '../procedure.ts'
+import { type Field, procedure, say } from '../engine/procedure.ts'
 
 const sides = { office: { may: 'keep:personnel' }, head: { may: 'decide:personnel' } } as const
 const person = {

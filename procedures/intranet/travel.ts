@@ -1,5 +1,5 @@
-/** 因私出国（境）: approved, the certificate handed out, and back in time. What is written into the file: server/modules/appointments. */
-import { procedure, say } from '../procedure.ts'
+/** 因私出国（境）: approved, the certificate handed out, and back in time. What is written into the file: server/modules/intranet/appointments. */
+import { procedure, say } from '../engine/procedure.ts'
 
 export const cadreTravel = procedure({
   code: 'cadre-travel',

@@ -1,5 +1,5 @@
 /** 资讯: written by one, read by three others, then on everybody's phone until its day. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 
 const shown = {

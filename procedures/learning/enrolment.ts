@@ -1,8 +1,8 @@
 /**
  * 培训报名: a branch enrols a member in a class; whoever holds it gives places, and says afterwards who was there. The hours stand in the ledger of the member
- * by themselves (server/modules/study/trained.ts).
+ * by themselves (server/modules/party-life/study/trained.ts).
  */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const enrolment = procedure({
   code: 'enrolment',

@@ -1,6 +1,6 @@
 /** 制播: a film from its topic to the stations and branches, and off again by itself on the day its licence ends. */
-import { languages } from '../languages.ts'
-import { type Form, procedure } from '../procedure.ts'
+import { languages } from '../engine/languages.ts'
+import { type Form, procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 
 const shown = {

@@ -1,5 +1,5 @@
 /** 培训班: announced by a committee to everybody below it, until its last day. Whoever enrolled hears when it changes or is called off (enrolment.ts). */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const trainingClass = procedure({
   code: 'training-class',
@@ -39,7 +39,7 @@ export const trainingClass = procedure({
         words: { zh: '全程参加，记多少学时？', en: 'How many hours of study is it for those who attend all of it?' },
         short: { zh: '学时', en: 'Hours' },
         type: 'number',
-        // No more than its days can hold (server/modules/cases/classes.ts).
+        // No more than its days can hold (server/modules/core/cases/classes.ts).
         between: [0.5, 3000],
         fractions: true,
         listed: true,

@@ -1,5 +1,5 @@
 /** 培训需求: a branch or committee says what its people should learn; its superior answers with a class, or says why there is none. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const trainingNeed = procedure({
   code: 'training-need',

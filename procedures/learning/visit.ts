@@ -1,6 +1,6 @@
 /** 预约参观: a hall is visited by a school or a group, or by a branch with its members. What is kept of a visit is how many came. */
-import { languages } from '../languages.ts'
-import { type Procedure, procedure, type Side } from '../procedure.ts'
+import { languages } from '../engine/languages.ts'
+import { type Procedure, procedure, type Side } from '../engine/procedure.ts'
 
 const day = {
   words: { zh: '哪天参观？', en: 'On which day?' },

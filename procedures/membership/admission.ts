@@ -1,5 +1,5 @@
-/** 发展党员: five stages and 25 steps, from the application to the archive. Days, meetings and the record of the person: server/modules/admission. */
-import { procedure, say } from '../procedure.ts'
+/** 发展党员: five stages and 25 steps, from the application to the archive. Days, meetings and the record of the person: server/modules/membership/admission. */
+import { procedure, say } from '../engine/procedure.ts'
 import { admissionForms } from './admissionForms.ts'
 
 const soon = { within: 'DEV-TIMES.answer' } as const

@@ -1,6 +1,6 @@
 /** 发展党员: what is asked at each step. Every day is the one on which it happened, which may be long before it is written down. */
 import { educations, ethnicities } from '#contract/codes'
-import { type Field, type Form, say } from '../procedure.ts'
+import { type Field, type Form, say } from '../engine/procedure.ts'
 
 const day = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'day', lies: 'back' })
 const text = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'text' })

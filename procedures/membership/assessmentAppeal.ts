@@ -1,5 +1,5 @@
-/** 考核申诉: a unit disputes one line of its result, and somebody decides who had no hand in it. Its consequences: server/modules/assessments/appeal.ts. */
-import { procedure, say } from '../procedure.ts'
+/** 考核申诉: a unit disputes one line of its result, and somebody decides who had no hand in it. Its consequences: server/modules/appraisal/assessments/results/appeal.ts. */
+import { procedure, say } from '../engine/procedure.ts'
 
 /** What nobody is asked, since the assessment knows it. */
 export const known = <const T extends string>(type: T, zh: string, en: string) => ({ words: say(zh, en), type, brought: true }) as const

@@ -2,7 +2,7 @@
  * 考核整改: what a result asks a unit to put right, where no records can show it. It is opened when the result is told. Unlike `rectification`, which a branch
  * gives one of its members and verifies itself, the unit answers as a whole, and to the office that assessed it.
  */
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 import { known } from './assessmentAppeal.ts'
 
 export const assessmentMending = procedure({

@@ -1,5 +1,5 @@
 /** 不合格党员组织处置: the member is heard, the committee looks first, the branch votes; an end needs the organisation department too. No discipline. */
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 
 const soon = { within: 'MEM-TIMES.answer' } as const
 const announced = { within: 'MEM-DISPOSAL-TIMES.announce' } as const

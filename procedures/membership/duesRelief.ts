@@ -1,5 +1,5 @@
 /** 党费减免: a member in hardship pays less or nothing for some months. The branch considers it, the committee above approves. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const duesRelief = procedure({
   code: 'dues-relief',

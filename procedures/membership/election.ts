@@ -1,8 +1,8 @@
 /**
  * 换届选举: request, candidates, meeting, count, report, reply. Ballots are paper; what is written down here is what the tellers counted. Lists and counts are
- * the `own` answers of server/modules/elections, which also brings what comes `next`.
+ * the `own` answers of server/modules/membership/elections, which also brings what comes `next`.
  */
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 
 const own = { words: say('内容', 'What was said'), type: 'own' } as const
 

@@ -1,5 +1,5 @@
 /** 公开承诺: what a member promises before the branch, and how it goes. Nobody is waited for and nothing is measured. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const promise = procedure({
   code: 'promise',

@@ -1,5 +1,5 @@
 /** 整改事项: what a branch puts right, by whom and until when; verified by neither the owner nor whoever reported it done. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const rectification = procedure({
   code: 'rectification',

@@ -1,5 +1,5 @@
-/** 党籍和状态变动: contact, a stay abroad, suspension and the ends of a membership, each by a paper. Days and the record: server/modules/standing. */
-import { procedure, say } from '../procedure.ts'
+/** 党籍和状态变动: contact, a stay abroad, suspension and the ends of a membership, each by a paper. Days and the record: server/modules/membership/standing. */
+import { procedure, say } from '../engine/procedure.ts'
 
 /** What the branch only finds to be so; nobody approves it. */
 const found = "['LOST_CONTACT', 'FOUND', 'ABROAD', 'BACK']"

@@ -1,9 +1,9 @@
 /**
  * 组织关系转接: a member goes to another committee. The sender looks after them until the receiving branch says that they have arrived, or the receipt from
- * another province is there; only then does the home change (server/modules/transfers).
+ * another province is there; only then does the home change (server/modules/membership/transfers).
  */
 import { ethnicities, otherProvinces } from '#contract/codes'
-import { type Field, procedure, say } from '../procedure.ts'
+import { type Field, procedure, say } from '../engine/procedure.ts'
 
 /** What the module knows, and nobody is asked. */
 export const known = (zh: string, en: string, type: Field['type'] = 'text') => ({ words: say(zh, en), type, brought: true }) as const

@@ -1,6 +1,6 @@
 /** 省外转入: a member comes from another province or the army, with a paper letter or a signed file. They are on record only once they have arrived. */
 import { educations, ethnicities } from '#contract/codes'
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 import { genderOptions, known, newBranch, placing, reason, stageOptions } from './transfer.ts'
 
 export const transferIn = procedure({

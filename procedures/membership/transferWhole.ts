@@ -1,5 +1,5 @@
 /** 整建制转接: an organisation comes under another committee with all its members, who need do nothing. It takes the sender, its department and the receiver. */
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 import { committee, known, reason } from './transfer.ts'
 
 export const transferWhole = procedure({

@@ -3,7 +3,7 @@
  * but no document was at hand for what they are or who gets them. An office puts its own here, each with its `source`.
  */
 import { addMonths, dated, type Sentence } from '#rules'
-import { say, type TimeRule } from '../procedure.ts'
+import { say, type TimeRule } from '../engine/procedure.ts'
 import type { Track } from './tracks.ts'
 
 /** All that is asked of somebody is on record. */

@@ -3,8 +3,8 @@
  * and followed each year until the support ends. What experts think of anybody stands nowhere here: it belongs on the intranet (domain.md §8.3, §11.7).
  */
 import { everywhere } from '#rules'
-import { timeOf } from '../clock.ts'
-import { procedure } from '../procedure.ts'
+import { timeOf } from '../engine/clock.ts'
+import { procedure } from '../engine/procedure.ts'
 import { tracksHere } from './tracks.ts'
 
 export const talent = procedure({

@@ -1,5 +1,5 @@
 /** 对公示人选提异议: anybody who knows better says so while the notice stands. Whoever published it looks into it; who it was is not told. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const talentObjection = procedure({
   code: 'talent-objection',

@@ -1,5 +1,5 @@
 /** 人才服务: the holder of a talent card claims what a policy promises. The county names somebody who can be rung, and a clock runs until it is done. */
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 import { policies } from './policies.ts'
 
 const all = Object.entries(policies)

@@ -1,6 +1,6 @@
 /** The tracks 专项 of 兴滇英才支持计划: ten for people in three levels, one for teams. Source: 实施办法 (云党人才〔2022〕1号), domain.md §8.3. */
 import type { Sentence } from '#rules'
-import { say } from '../procedure.ts'
+import { say } from '../engine/procedure.ts'
 
 export interface Track {
   words: Sentence

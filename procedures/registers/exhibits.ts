@@ -1,4 +1,4 @@
-import { register } from '../register.ts'
+import { register } from '../engine/register.ts'
 
 export const exhibits = register({
   code: 'exhibits',

@@ -1,5 +1,5 @@
-import { expertFields } from '#contract/panels'
-import { register } from '../register.ts'
+import { expertFields } from '#contract/appraisal/panels'
+import { register } from '../engine/register.ts'
 
 export const experts = register({
   code: 'experts',

@@ -1,4 +1,4 @@
-import { register } from '../register.ts'
+import { register } from '../engine/register.ts'
 import { telephone } from './telephone.ts'
 
 export const grids = register({

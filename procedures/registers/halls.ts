@@ -1,5 +1,5 @@
-import { languages } from '../languages.ts'
-import { register } from '../register.ts'
+import { languages } from '../engine/languages.ts'
+import { register } from '../engine/register.ts'
 import { spot } from './spot.ts'
 
 export const halls = register({

@@ -1,5 +1,5 @@
 import { kindsOfHelp, timesOfHelp } from '../community/community.ts'
-import { register } from '../register.ts'
+import { register } from '../engine/register.ts'
 
 export const resources = register({
   code: 'resources',

@@ -1,4 +1,4 @@
-import { register } from '../register.ts'
+import { register } from '../engine/register.ts'
 import { telephone } from './telephone.ts'
 
 /** 值班表 (domain.md §9). Nobody is counted or compared: who has had many nights reads it here like everybody else. */

@@ -1,4 +1,4 @@
-import type { Field } from '../procedure.ts'
+import type { Field } from '../engine/procedure.ts'
 
 /** The question `spot` of a register. An entry that answers it stands on the public map with its name. */
 export const spot = {

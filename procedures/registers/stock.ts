@@ -1,4 +1,4 @@
-import { register } from '../register.ts'
+import { register } from '../engine/register.ts'
 
 const amount = { type: 'number', between: [0, 100_000], listed: true } as const
 

@@ -1,5 +1,5 @@
-import { languages } from '../languages.ts'
-import { register } from '../register.ts'
+import { languages } from '../engine/languages.ts'
+import { register } from '../engine/register.ts'
 
 /** 聘任制、动态管理 (domain.md §7.2). No marks and no comparison: what is said of a lesson stays with its class. */
 export const teachers = register({

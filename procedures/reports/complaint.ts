@@ -1,5 +1,5 @@
 /** 检举控告: what is said against a person goes to the discipline office, and to nobody else. What it finds out is not kept here. Source: 信访工作条例 30. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 import { told } from './report.ts'
 
 export const complaint = procedure({

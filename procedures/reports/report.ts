@@ -2,7 +2,7 @@
  * 随手拍: the county's centre gives a report to a unit, the unit sees to it, and whoever reported it has the last word. A unit may say once that it is not
  * theirs, and whose it is; the third time the party committee decides. Source: GB/T 30428; 北京市接诉即办工作条例 12, 14, 17, 23.
  */
-import { type Form, procedure, say } from '../procedure.ts'
+import { type Form, procedure, say } from '../engine/procedure.ts'
 import { categories, ownerships, timeUnits, units } from './catalogue.ts'
 
 const options = Object.fromEntries(categories.map(({ code, words }) => [code, words]))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { momentAfter, type Time } from '../clock.ts'
+import { momentAfter, type Time } from '../engine/clock.ts'
 import {
   type Book,
   forPublic,

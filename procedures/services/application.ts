@@ -1,6 +1,6 @@
 /** How anything of the catalogue is applied for and received, one item or several together: the form, and what may happen before it is accepted. */
 import type { Sentence } from '#rules'
-import { type Field, type Form, say, type State, type Step } from '../procedure.ts'
+import { type Field, type Form, say, type State, type Step } from '../engine/procedure.ts'
 import { questions as usual } from './catalogue/questions.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
 

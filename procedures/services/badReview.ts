@@ -1,6 +1,6 @@
 /** 差评整改: a bad review is looked into, put right and answered, by somebody who had no hand in the rated case. Source: 国办发〔2019〕51号, domain.md §4.6. */
-import { ratingLevels, ratingReasons } from '#contract/ratings'
-import { procedure } from '../procedure.ts'
+import { ratingLevels, ratingReasons } from '#contract/public-services/ratings'
+import { procedure } from '../engine/procedure.ts'
 
 export const badReview = procedure({
   code: 'bad-review',

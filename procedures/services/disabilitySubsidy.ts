@@ -1,5 +1,5 @@
 /** 残疾人两项补贴: applied for in the township, looked into at home, judged by two departments together, decided by one and paid by another. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const disabilitySubsidy = procedure({
   code: 'disability-subsidy',

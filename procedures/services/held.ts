@@ -3,9 +3,9 @@
  * made before it is asked for, so 4,760 items cost a start nothing.
  */
 import { dayOf } from '#rules'
-import type { Carried } from '../carried.ts'
-import { compile } from '../conditions.ts'
-import { type Procedure, say } from '../procedure.ts'
+import type { Carried } from '../engine/compiledCondition.ts'
+import { compile } from '../engine/conditions.ts'
+import { type Procedure, say } from '../engine/procedure.ts'
 import { examplesOf } from './catalogue/examples.ts'
 import { writtenItems } from './catalogue/index.ts'
 import { outsideYunnan } from './catalogue/otherProvinces.ts'

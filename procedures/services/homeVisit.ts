@@ -1,5 +1,5 @@
 /** 上门办理: whoever cannot come, or a relative for them, asks the agent of the village to call. No mandate and no identity number is needed for that. */
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 import { reasonForm } from './application.ts'
 
 export const homeVisit = procedure({

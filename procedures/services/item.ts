@@ -2,10 +2,10 @@
  * A service item 政务服务事项 as data: what it is, what it rests on, what is asked and how long it takes. It holds no states and no steps: those are the same for
  * all items (service.ts). Source: GB/T 39554.2-2020, domain.md §4.2.
  */
-import type { matters } from '#contract/agencies'
+import type { matters } from '#contract/directory/agencies'
 import { vocabulary } from '#contract/vocabulary'
 import type { Sentence } from '#rules'
-import type { Field } from '../procedure.ts'
+import type { Field } from '../engine/procedure.ts'
 
 /** 事项类型. Source: 国发〔2022〕5号. */
 export const itemTypes = vocabulary({

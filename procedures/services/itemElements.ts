@@ -2,9 +2,9 @@
  * The elements 要素 of an item in the words officials read. Each is a column of the workbook (itemSheet.ts), a sentence of a difference (itemDifference.ts)
  * and a line of the console's record, so a new element of `Item` is one line here. Source: GB/T 39554.2-2020.
  */
-import { matters } from '#contract/agencies'
+import { matters } from '#contract/directory/agencies'
 import type { Sentence } from '#rules'
-import { narrow } from '../sheet.ts'
+import { narrow } from '../engine/sheet.ts'
 import { categories } from './catalogue/categories.ts'
 import { deliveries, type Item, itemLevels, itemStatuses, itemTypes, type Limit, specialLinks } from './item.ts'
 

@@ -1,6 +1,6 @@
 /** What is unlawful or unworkable in a service item, before anybody is sent to fetch a paper for it. Source: 行政许可法 16, 31, 58; 国务院令716号 7; domain.md §4.2. */
 import type { Sentence } from '#rules'
-import { say } from '../procedure.ts'
+import { say } from '../engine/procedure.ts'
 import { categories } from './catalogue/categories.ts'
 import type { Item, Question } from './item.ts'
 import { lives } from './life.ts'

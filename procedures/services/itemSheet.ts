@@ -3,7 +3,7 @@
  * by its code. English stands in the last columns; where it is left empty, the Chinese stands for it.
  */
 import type { Sentence } from '#rules'
-import { type Cell, plainHead, textIn } from '../sheet.ts'
+import { type Cell, plainHead, textIn } from '../engine/sheet.ts'
 import type { Item } from './item.ts'
 import {
   codeElement,

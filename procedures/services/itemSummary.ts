@@ -3,7 +3,7 @@ import type { Sentence } from '#rules'
 import type { categories } from './catalogue/categories.ts'
 import type { Item, Limit, Matter, Paper } from './item.ts'
 
-/** As `ItemSummary` in contract/catalogue.ts, which procedures may not import. */
+/** As `ItemSummary` in contract/public-services/catalogue.ts, which procedures may not import. */
 interface ItemSummary extends Record<'name' | 'status' | 'basicCode' | 'about' | 'type' | 'category' | 'level', string> {
   matter: Matter
   statutory: Limit

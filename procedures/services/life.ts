@@ -3,7 +3,7 @@
  * clock and result; one that needs the result of another begins when that is there. Source: 国办发〔2022〕32号.
  */
 import type { Sentence } from '#rules'
-import { type Form, type Procedure, say } from '../procedure.ts'
+import { type Form, type Procedure, say } from '../engine/procedure.ts'
 import { applicationForm, orInfant, reception } from './application.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
 

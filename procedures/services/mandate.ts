@@ -1,6 +1,6 @@
 /** 帮办代办委托: somebody lets the village station apply for them, in some matters and until a day. What the agent does stands in its time line, which they read. */
-import { matters } from '#contract/agencies'
-import { procedure, say } from '../procedure.ts'
+import { matters } from '#contract/directory/agencies'
+import { procedure, say } from '../engine/procedure.ts'
 import { reasonForm } from './application.ts'
 
 const notApplied = new Set(['ANY', 'DISCIPLINE'])

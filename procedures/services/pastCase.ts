@@ -3,9 +3,9 @@
  * the case of an item: nobody is waited for, no number counts it, it has no paper, no rating and no trips. Why: ADR 0032.
  */
 import { checkIdentityNumber, type Sentence } from '#rules'
-import { type Answers, amissIn } from '../form.ts'
-import { type Form, type Procedure, say } from '../procedure.ts'
-import { headOf, narrow, type SheetRow, textIn } from '../sheet.ts'
+import { type Answers, amissIn } from '../engine/form.ts'
+import { type Form, type Procedure, say } from '../engine/procedure.ts'
+import { headOf, narrow, type SheetRow, textIn } from '../engine/sheet.ts'
 import type { Item } from './item.ts'
 
 /** Each is the state in which such a case ends. */

@@ -1,5 +1,5 @@
 /** 老年人优待证: answered by the machine in seconds; only what it cannot answer reaches a counter. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 export const seniorCard = procedure({
   code: 'senior-card',

@@ -2,7 +2,7 @@
  * 办事投诉: about how a case is handled, while it runs or afterwards. It is a case of its own, so that whoever is complained of neither reads nor ends it.
  * It stops no clock, and is no remedy against a decision. Source: rule SVC-COMPLAINT.
  */
-import { procedure, say } from '../procedure.ts'
+import { procedure, say } from '../engine/procedure.ts'
 
 export const serviceComplaint = procedure({
   code: 'service-complaint',

@@ -1,6 +1,6 @@
 /** Every item of the catalogue is lawful and gives a procedure without a finding; items with a mistake each are found out. */
 import { expect, test } from 'vitest'
-import { lint } from '../lint.ts'
+import { lint } from '../engine/lint.ts'
 import { writtenItems } from './catalogue/index.ts'
 import { findItem, itemsOn, livesOn } from './held.ts'
 import type { Item } from './item.ts'

@@ -1,8 +1,8 @@
 /**
- * 预约办事: half a day at a station. Nobody has to agree; a half day that is full is refused when it is asked for (server/modules/stations/booking.ts).
+ * 预约办事: half a day at a station. Nobody has to agree; a half day that is full is refused when it is asked for (server/modules/public-services/stations/booking.ts).
  * Morning and afternoon are states, so that they can be counted without opening anybody's answers.
  */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 const booked = {
   until: 'day',

@@ -1,5 +1,5 @@
 /** 站点检查: whoever stands above a station writes down what is to be put right, and sees that it is. No marks, and no comparison with other stations. */
-import { procedure } from '../procedure.ts'
+import { procedure } from '../engine/procedure.ts'
 
 const photos = { words: { zh: '照片', en: 'Photos' }, type: 'files', optional: true } as const
 const record = { paper: { zh: '站点检查记录', en: 'Record of the inspection' }, record: true } as const

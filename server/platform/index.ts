@@ -1,20 +1,20 @@
 /** The platform's door. It knows people, posts, places in a hierarchy, events, jobs, files — and not one word of the field. */
-export { type Agreement, decide, listAgreed, listAgreements, mustAgree, withdraw } from './agreement.ts'
-export { mustBeFresh } from './authorize.ts'
-export { type Hands, isOneOf } from './guards.ts'
-export { findHeader, readJson } from './body.ts'
-export { listLooks } from './audit.ts'
-export type { AuditFinding } from './auditFindings.ts'
-export { addDocs } from './docs.ts'
-export { dataDirOf, defaultKeyFile, findKeyFile, readConfig, type Config } from './config.ts'
-export { clockAhead, dateAhead, setClock } from './clock.ts'
-export { contains } from './contains.ts'
-export { type Account, type Caller, inNameOf, type Node, type Post, Scope } from './caller.ts'
-export { Context, type EventInput, onCommit } from './context.ts'
-export { outsideTransactions, transact, transactAgain } from './transact.ts'
-export { comesAfter, keyOfMoment, pageBy, pageOf } from './cursor.ts'
-export { openPool, type Pool, type RawBuilder, sql } from './database.ts'
-export { cannot, DomainError, type FieldProblem, inLanguage, refuseMisfit, type Sentence, wrong, wrongCursor } from './errors.ts'
+export { type Agreement, decide, listAgreed, listAgreements, mustAgree, withdraw } from './approvals.ts'
+export { mustBeFresh } from './operations/authorize.ts'
+export { type Hands, isOneOf } from './operations/guards.ts'
+export { findHeader, readJson } from './operations/body.ts'
+export { listLooks } from './audit/audit.ts'
+export type { AuditFinding } from './audit/findings.ts'
+export { addDocs } from './http/apiDocs.ts'
+export { dataDirOf, defaultKeyFile, findKeyFile, readConfig, type Config } from './runtime/config.ts'
+export { clockAhead, dateAhead, setClock } from './runtime/clock.ts'
+export { contains } from './db/textSearch.ts'
+export { type Account, type Caller, inNameOf, type Node, type Post, Scope } from './db/caller.ts'
+export { Context, type EventInput, onCommit } from './db/context.ts'
+export { outsideTransactions, transact, transactAgain } from './db/transact.ts'
+export { comesAfter, keyOfMoment, pageBy, pageOf } from './db/pagination.ts'
+export { openPool, type Pool, type RawBuilder, sql } from './db/database.ts'
+export { cannot, DomainError, type FieldProblem, inLanguage, refuseMisfit, type Sentence, wrong, wrongCursor } from './runtime/errors.ts'
 export {
   forgetFiles,
   holdStrangersFiles,
@@ -24,7 +24,7 @@ export {
   ofRecords,
   type StoredFile,
   strangers,
-} from './files.ts'
+} from './files/files.ts'
 export {
   type Call,
   type Channel,
@@ -38,11 +38,11 @@ export {
   handleWithSecret,
   type Refusal,
   type Within,
-} from './handle.ts'
-export { hashOf, idOf } from './hash.ts'
-export { type House, type HouseOptions, type GatewayParts, migrationFolders, openHouse } from './house.ts'
-export { handleReading, isWithinDay } from './reading.ts'
-export { sessionCookie } from './asker.ts'
+} from './operations/handle.ts'
+export { hashOf, idOf } from './runtime/hash.ts'
+export { type House, type HouseOptions, type GatewayParts, migrationFolders, openHouse } from './app.ts'
+export { handleReading, isWithinDay } from './operations/readQuota.ts'
+export { sessionCookie } from './http/requestIdentity.ts'
 export {
   accountsOf,
   endPosts,
@@ -54,16 +54,26 @@ export {
   movePostsAt,
   sessionDays,
   subjectsAt,
-} from './identity.ts'
-export { KnownDevice, knownCookie } from './knownDevices.ts'
-export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from './sms.ts'
-export { type Claimant, hashPassword, isPassword, refused } from './proofs.ts'
-export { addJob, doPortion, type Job } from './jobs.ts'
-export { migrate } from './migrate.ts'
+} from './auth/identity.ts'
+export { KnownDevice, knownCookie } from './auth/knownDevices.ts'
+export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from './notifications/sms.ts'
+export { type Claimant, hashPassword, isPassword, refused } from './auth/credentials.ts'
+export { addJob, doPortion, type Job } from './events/jobs.ts'
+export { migrate } from './db/migrate.ts'
 export type { Module, Services } from './module.ts'
-export { Channels, channelsOf, chooseSms, reachedByPhone, subscribe, unsubscribe } from './notifyChannels.ts'
-export { pushKeyOf } from './notifyPush.ts'
-export { type DigestGateway, forgetNotices, mayDisturb, type Notice, notify, sendAtOnce, sendDigests, takeBack, tell } from './notify.ts'
+export { Channels, channelsOf, chooseSms, reachedByPhone, subscribe, unsubscribe } from './notifications/channels.ts'
+export { pushKeyOf } from './notifications/webPush.ts'
+export {
+  type DigestGateway,
+  forgetNotices,
+  mayDisturb,
+  type Notice,
+  notify,
+  sendAtOnce,
+  sendDigests,
+  takeBack,
+  tell,
+} from './notifications/notify.ts'
 export {
   catchUp,
   countAsRead,
@@ -76,9 +86,9 @@ export {
   step,
   unreadEvents,
   unreadOf,
-} from './projections.ts'
-export type { KeptFile } from './ranges.ts'
-export { listOld } from './rekey.ts'
+} from './events/projections.ts'
+export type { KeptFile } from './operations/ranges.ts'
+export { listOld } from './events/keyRotation.ts'
 export {
   createKeyFile,
   keyFileOf,
@@ -92,21 +102,21 @@ export {
   readSecrets,
   Secrets,
   writeKeys,
-} from './secrets.ts'
-export { translate } from './present.ts'
-export { few, insert, put, relation, save, update } from './rows.ts'
-export { inTurn } from './inTurn.ts'
-export { sentAgain } from './sentAgain.ts'
-export { isDay, isId } from './shapes.ts'
-export { mustBeAt } from './steps.ts'
-export { hiddenAmong, mayShow } from './suppress.ts'
-export { type Placement, platformTables } from './tables.ts'
-export type { Counted } from './measures.ts'
-export { fewNames, type Task, type TasksOf } from './tasks.ts'
-export { Thread } from './thread.ts'
-export { attempt, isSpent, refuseSpent } from './throttle.ts'
-export { standingAt, trustedKeys, trustKey, type TrustedKey, withdrawTrust } from './trusted.ts'
-export { type AuditReport, type KnownEnd, verifyAudit } from './verifyAudit.ts'
-export { Witness, type WitnessPlace, WitnessProblem } from './witness.ts'
+} from './runtime/secrets.ts'
+export { translate } from './http/errorResponse.ts'
+export { few, insert, put, relation, save, update } from './db/rows.ts'
+export { inTurn } from './db/advisoryLock.ts'
+export { sentAgain } from './db/idempotency.ts'
+export { isDay, isId } from './runtime/inputPatterns.ts'
+export { mustBeAt } from './runtime/stateGuard.ts'
+export { hiddenAmong, mayShow } from './runtime/smallCellSuppression.ts'
+export { type Placement, platformTables } from './db/tables.ts'
+export type { Counted } from './operations/measures.ts'
+export { fewNames, type Task, type TasksOf } from './operations/tasks.ts'
+export { Thread } from './load/workerThread.ts'
+export { attempt, isSpent, refuseSpent } from './load/rateLimit.ts'
+export { standingAt, trustedKeys, trustKey, type TrustedKey, withdrawTrust } from './auth/trustStore.ts'
+export { type AuditReport, type KnownEnd, verifyAudit } from './audit/verify.ts'
+export { Witness, type WitnessPlace, WitnessProblem } from './audit/witnessClient.ts'
 export type { Grant, OpenRoom, VideoEngine, VideoEvent } from '#video'
-export { handOver } from './handingOver.ts'
+export { handOver } from './audit/upload.ts'

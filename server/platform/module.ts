@@ -1,26 +1,26 @@
 /** What a module brings to the house. A module that is not in `server/modules.ts` does not exist. */
 import type { Operation } from '#contract/operation'
 import type { VideoEngine } from '#video'
-import type { AuditWatch } from './auditWatch.ts'
-import type { Config } from './config.ts'
-import type { Context } from './context.ts'
-import type { Handled } from './handle.ts'
-import type { Hierarchy } from './hierarchy.ts'
-import type { Identity } from './identity.ts'
-import type { Job } from './jobs.ts'
+import type { AuditWatch } from './audit/status.ts'
+import type { Config } from './runtime/config.ts'
+import type { Context } from './db/context.ts'
+import type { Handled } from './operations/handle.ts'
+import type { Hierarchy } from './db/hierarchy.ts'
+import type { Identity } from './auth/identity.ts'
+import type { Job } from './events/jobs.ts'
 import type { Logger } from 'pino'
-import type { Files } from './files.ts'
-import type { Counted } from './measures.ts'
-import type { Metrics } from './metrics.ts'
-import type { Outgoing } from './outgoing.ts'
-import type { DigestGateway } from './notify.ts'
-import type { Pool } from './database.ts'
-import type { Perform, PerformTogether } from './perform.ts'
-import type { Projection } from './projections.ts'
-import type { Proofs } from './proofs.ts'
-import type { Secrets } from './secrets.ts'
-import type { Placement } from './tables.ts'
-import type { Task, TasksOf } from './tasks.ts'
+import type { Files } from './files/files.ts'
+import type { Counted } from './operations/measures.ts'
+import type { Metrics } from './load/metrics.ts'
+import type { Outgoing } from './notifications/smsOutbox.ts'
+import type { DigestGateway } from './notifications/notify.ts'
+import type { Pool } from './db/database.ts'
+import type { Perform, PerformTogether } from './operations/perform.ts'
+import type { Projection } from './events/projections.ts'
+import type { Proofs } from './auth/credentials.ts'
+import type { Secrets } from './runtime/secrets.ts'
+import type { Placement } from './db/tables.ts'
+import type { Task, TasksOf } from './operations/tasks.ts'
 
 /** What the platform lends to modules when the house is opened. */
 export interface Services {
@@ -79,7 +79,7 @@ export interface Module {
   projections?: readonly Projection[]
   /** What waits for whoever acts in a post. */
   tasks?: TasksOf
-  /** What it counts for the overview; each measure is defined in contract/measures.ts. */
+  /** What it counts for the overview; each measure is defined in contract/portal/measures.ts. */
   measures?: readonly Counted[]
   jobs?(services: Services): Job[]
   /** Puts its part of the demo, in the order of the modules; may be run on an empty database only. */

@@ -17,7 +17,7 @@ import {
 import { dirname, join } from 'node:path'
 import type { z } from 'zod'
 import type { Parcel } from '#contract/node'
-import type { Kept } from '#contract/queue'
+import type { Kept } from '#contract/public-services/queue'
 
 export interface Held extends z.output<typeof Parcel> {
   officeId: string

@@ -1,5 +1,5 @@
 /** Settings of a station node, from the environment, with a sentence for each mistake. */
-import { Id } from '#contract/words'
+import { Id } from '#contract/schemas'
 
 export interface Settings {
   /** The one server that the node speaks to. */

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { z } from 'zod'
 import { innerOperations, intranetOperations } from '#contract/intranet'
 import { holds, roleNames } from '#contract/roles'
-import { openTestHouse, type OpenTestHouse } from '#house'
-import { right, schemaOf } from './broken.ts'
+import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { right, schemaOf } from './fuzzInputs.ts'
 
 let home: OpenTestHouse
 beforeAll(async () => void (home = await openTestHouse(undefined, { zone: 'intranet' })))

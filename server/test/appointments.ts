@@ -1,7 +1,7 @@
 /** The establishment, appointments and journeys, through real HTTP. */
 import { randomUUID } from 'node:crypto'
-import { putPosition, putUnit } from '#contract/cadres'
-import { getCase, openCase, takeStep } from '#contract/cases'
+import { putPosition, putUnit } from '#contract/intranet/cadres'
+import { getCase, openCase, takeStep } from '#contract/core/cases'
 import type { BodyIn } from '#contract/operation'
 import type { Node } from '#platform'
 import type { Person } from './person.ts'

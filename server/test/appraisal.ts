@@ -1,7 +1,7 @@
 /** Votes in an appraisal of secretaries as the phone does, with the phone's own code. */
-import { putMyAppraisalToken } from '#contract/appraisals'
-import { boxOfAppraisal, getBox, putBallot } from '#contract/ballots'
-import { askForToken, sealBallot, tokenOf } from '../../web/mobile/reviews/secrecy.ts'
+import { putMyAppraisalToken } from '#contract/appraisal/appraisals'
+import { boxOfAppraisal, getBox, putBallot } from '#contract/party-life/ballots'
+import { askForToken, sealBallot, tokenOf } from '../../web/mobile/party-life/reviews/secrecy.ts'
 import type { Person } from './person.ts'
 
 /** @param nobody somebody who has not signed in */

@@ -1,6 +1,6 @@
 /** Forms for tests of the 干部任免审批表: a usual one, and one as full as a life gets. */
 import sharp from 'sharp'
-import type { ApprovalForm } from '#cadres'
+import type { ApprovalForm } from '#modules/intranet/cadres'
 
 export const watermark = '杨丽华 金平县委组织部 2026-03-02 09:30 第12号'
 

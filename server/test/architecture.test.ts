@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { platformTables } from '#platform'
 import { modules } from '../intranet.ts'
-import { filesBelow, type Import, importsOf, rings } from './imports.ts'
+import { filesBelow, type Import, importsOf, rings } from './importGraph.ts'
 import published from './migrations.json' with { type: 'json' }
 
 const home = fileURLToPath(new URL('../..', import.meta.url))
@@ -31,7 +31,8 @@ const definitions = 'procedures/definitions.ts'
 
 /** Files by which a part may be entered from outside. The contract's files are each a door. */
 function isDoor(path: string, part: string): boolean {
-  if (part === 'rules') return ['rules/index.ts', 'rules/appointment.ts', 'rules/grades.ts', 'rules/vectors.ts'].includes(path)
+  if (part === 'rules')
+    return ['rules/index.ts', 'rules/intranet/appointment.ts', 'rules/intranet/grades.ts', 'rules/vectors.ts'].includes(path)
   if (part === 'procedures')
     return [
       'procedures/index.ts',
@@ -45,7 +46,7 @@ function isDoor(path: string, part: string): boolean {
   if (part === 'video') return path === 'server/video/index.ts'
   if (part === 'contract') return /^contract\/[a-z]+\.ts$/.test(path)
   // Worker threads import only the errors: the whole platform takes them over a second and 100 MB to load.
-  if (part === 'platform') return path === 'server/platform/index.ts' || path === 'server/platform/errors.ts'
+  if (part === 'platform') return path === 'server/platform/index.ts' || path === 'server/platform/runtime/errors.ts'
   if (part.startsWith('#')) return path === `server/modules/${part.slice(1)}/index.ts`
   return true
 }
@@ -82,11 +83,11 @@ function wrongDirection(i: Import, from: string, to: string): string | undefined
     return to === 'rules' ||
       [
         '#contract/roles',
-        '#contract/agencies',
+        '#contract/directory/agencies',
         '#contract/codes',
-        '#contract/panels',
-        '#contract/personnel',
-        '#contract/ratings',
+        '#contract/appraisal/panels',
+        '#contract/intranet/personnel',
+        '#contract/public-services/ratings',
         '#contract/vocabulary',
       ].includes(i.specifier)
       ? undefined
@@ -172,7 +173,7 @@ test('SQL asks the clock of the house what time it is', () => {
         ),
     )
   // When a migration was applied is told in real time, before there is another clock.
-  expect(asked.filter((place) => !place.startsWith('server/platform/migrate.ts'))).toEqual([])
+  expect(asked.filter((place) => !place.startsWith('server/platform/db/migrate.ts'))).toEqual([])
 })
 
 const fieldWords = new Set(

@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import type { z } from 'zod'
-import type { Scheme } from '#contract/assessments'
-import type { OpenTestHouse } from '#house'
+import type { Scheme } from '#contract/appraisal/assessments'
+import type { OpenTestHouse } from '#test-app'
 import { type Context, insert, type Node } from '#platform'
 import { modules } from '../modules.ts'
 

@@ -11,7 +11,7 @@ import type { Identifier } from '@mdn/browser-compat-data/types'
 import { parseSync, Visitor } from 'oxc-parser'
 import { API } from 'typescript/unstable/sync'
 import { oldest, oldestNames } from '../../web/browsers.ts'
-import { importsOf } from './imports.ts'
+import { importsOf } from './importGraph.ts'
 
 const home = fileURLToPath(new URL('../..', import.meta.url))
 const faces = ['mobile', 'console', 'screen', 'verify']

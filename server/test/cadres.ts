@@ -1,6 +1,6 @@
 /** Files and their facts, through real HTTP. */
 import { randomUUID } from 'node:crypto'
-import * as cadres from '#contract/cadres'
+import * as cadres from '#contract/intranet/cadres'
 import type { BodyIn } from '#contract/operation'
 import type { Node } from '#platform'
 import type { Person } from './person.ts'

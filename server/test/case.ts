@@ -1,6 +1,6 @@
 /** A case of an organisation that has a paper and a file, without the offices of a province. */
 import { randomUUID } from 'node:crypto'
-import { openWithPast } from '#cases'
+import { openWithPast } from '#modules/core/cases'
 import { type Context, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 

@@ -1,13 +1,13 @@
 /** A counter's computer in a test: the console's own numbers, acts and exchange over a store in memory, on a line to the real platform that breaks. */
-import { openCase, takeStep } from '#contract/cases'
-import { putLease } from '#contract/counter'
+import { openCase, takeStep } from '#contract/core/cases'
+import { putLease } from '#contract/core/counter'
 import type { Operation, ReturnsOf } from '#contract/operation'
-import { putAct } from '#contract/sync'
-import type { Person } from '#house'
+import { putAct } from '#contract/portal/sync'
+import type { Person } from '#test-app'
 import { dayOf } from '#rules'
-import { type Drawer, Numbers } from '../../web/console/counter/numbers.ts'
-import { type Application, type Opening, openingOf, stepOf } from '../../web/console/counter/taking.ts'
-import { actFor, Sights } from '../../web/shared/offline/act.ts'
+import { type Drawer, Numbers } from '../../web/console/core/cases/counter/numbers.ts'
+import { type Application, type Opening, openingOf, stepOf } from '../../web/console/core/cases/counter/taking.ts'
+import { actFor, Sights } from '../../web/shared/offline/command.ts'
 import { Away, send, type Store, type Told, type Waiting } from '../../web/shared/offline/exchange.ts'
 
 /** What becomes of each request in turn; after the last the line is fine. */

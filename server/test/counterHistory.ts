@@ -4,11 +4,11 @@
  */
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { followCase } from '#contract/cases'
-import type { OpenTestHouse } from '#house'
+import { followCase } from '#contract/core/cases'
+import type { OpenTestHouse } from '#test-app'
 import { sql } from '#platform'
 import { addDays, checkCharacter, dayOf } from '#rules'
-import type { Application, Opening } from '../../web/console/counter/taking.ts'
+import type { Application, Opening } from '../../web/console/core/cases/counter/taking.ts'
 import { CounterDevice } from './counterDevice.ts'
 import type { Desk } from './offices.ts'
 

@@ -1,9 +1,9 @@
 /** An installation with one county at the top: 长沙县 in Hunan, which is not the demo's province. */
-import { agencies } from '#agencies'
-import { putAreas } from '#areas'
-import { type OpenTestHouse, openTestHouse } from '#house'
+import { agencies } from '#modules/directory/agencies'
+import { putAreas } from '#modules/directory/areas'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
 import { sql } from '#platform'
-import { registers } from '#registers'
+import { registers } from '#modules/directory/registers'
 
 export const county = '430121000000'
 

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import pg from 'pg'
 import { expect, test } from 'vitest'
-import { house } from '#house'
+import { house } from '#test-app'
 import { dictionaryFile, readTables, type Table, write } from './dictionary.ts'
 
 async function tables(): Promise<Table[]> {

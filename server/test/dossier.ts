@@ -1,6 +1,6 @@
 /** The archive of a file and its form of appointment, through real HTTP. */
 import { randomUUID } from 'node:crypto'
-import * as dossier from '#contract/dossier'
+import * as dossier from '#contract/intranet/dossier'
 import type { BodyIn } from '#contract/operation'
 import type { Person } from './person.ts'
 

@@ -1,7 +1,7 @@
 /** The dues of a branch, kept through the contract as its people keep them. */
 import { randomUUID } from 'node:crypto'
-import * as cases from '#contract/cases'
-import * as contract from '#contract/dues'
+import * as cases from '#contract/core/cases'
+import * as contract from '#contract/membership/dues'
 import type { BodyIn } from '#contract/operation'
 import type { Node } from '#platform'
 import { type DuesCategory, dayOf, toPay } from '#rules'

@@ -1,8 +1,8 @@
 /** Elections for tests and stories, through the contract. */
 import { randomUUID } from 'node:crypto'
-import { getCase, openCase, takeStep } from '#contract/cases'
-import { getElection, getElectionOutlook, getElectionPaper } from '#contract/elections'
-import { getOrganisation, putChange } from '#contract/organisations'
+import { getCase, openCase, takeStep } from '#contract/core/cases'
+import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
+import { getOrganisation, putChange } from '#contract/directory/organisations'
 import type { Node } from '#platform'
 import { addDays, addYears, committeeAdvice, dayOf, leastCandidates, tellersAmong } from '#rules'
 import type { Person } from './person.ts'

@@ -1,10 +1,10 @@
 /** The exchange between two test houses, by HTTP, as its officers do it. */
 import { randomUUID } from 'node:crypto'
-import * as exchange from '#contract/exchange'
+import * as exchange from '#contract/core/exchange'
 import { type Operation, placeOf } from '#contract/operation'
-import type { OpenTestHouse, Person } from '#house'
+import type { OpenTestHouse, Person } from '#test-app'
 import { doPortion, type Node, sql } from '#platform'
-import { enterItems } from '#exchange'
+import { enterItems } from '#modules/core/exchange'
 
 /** A test house, or the stage of a story. */
 interface Home extends Pick<OpenTestHouse, 'house' | 'inside'> {

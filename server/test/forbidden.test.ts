@@ -12,7 +12,7 @@ import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { operations as outer } from '#contract'
 import { innerOperations } from '#contract/intranet'
-import { filesBelow } from './imports.ts'
+import { filesBelow } from './importGraph.ts'
 
 const operations = [...outer, ...innerOperations]
 const home = fileURLToPath(new URL('../..', import.meta.url))

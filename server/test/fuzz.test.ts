@@ -10,13 +10,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { operations } from '#contract'
 import { innerOperations } from '#contract/intranet'
-import * as meetings from '#contract/meetings'
+import * as meetings from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
-import { putReview } from '#contract/reviews'
+import { putReview } from '#contract/party-life/reviews'
 import { holds, type Role, roleNames } from '#contract/roles'
-import { openTestHouse, type OpenTestHouse, type Person } from '#house'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
 import { openFile } from './cadres.ts'
-import { broken, right, schemaOf } from './broken.ts'
+import { broken, right, schemaOf } from './fuzzInputs.ts'
 
 const runs = Number(process.env['FUZZ_RUNS'] ?? 30)
 const seed = process.env['FUZZ_SEED'] === undefined ? {} : { seed: Number(process.env['FUZZ_SEED']) }

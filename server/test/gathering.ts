@@ -1,9 +1,9 @@
 /** Gatherings for tests: theme days of a branch, begun and held through the contract by its recorder and its secretary. */
 import { randomUUID } from 'node:crypto'
-import * as meetings from '#contract/meetings'
-import * as recording from '#contract/record'
-import * as attendance from '#contract/attendance'
-import type { OpenTestHouse } from '#house'
+import * as meetings from '#contract/party-life/meetings'
+import * as recording from '#contract/party-life/record'
+import * as attendance from '#contract/party-life/attendance'
+import type { OpenTestHouse } from '#test-app'
 import { type Node, sql } from '#platform'
 import type { Person } from './person.ts'
 

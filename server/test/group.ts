@@ -1,9 +1,9 @@
 /** A group inside a branch, for tests. */
 import { randomUUID } from 'node:crypto'
-import { putChange } from '#contract/organisations'
-import { findNode } from '#organisations'
+import { putChange } from '#contract/directory/organisations'
+import { findNode } from '#modules/directory/organisations'
 import { type Node, sql } from '#platform'
-import type { OpenTestHouse } from './house.ts'
+import type { OpenTestHouse } from './app.ts'
 
 /** Founds a group of a branch by document and puts members of the branch into it, since they came there. */
 export async function foundGroup(place: OpenTestHouse, branch: Node, name: string, memberIds: readonly string[] = []): Promise<Node> {

@@ -7,7 +7,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
-import * as imports from '#contract/imports'
+import * as imports from '#contract/administration/imports'
 import { type Context, type House, type Node, sql, transact } from '#platform'
 import { doAdded } from './passTime.ts'
 import type { Person } from './person.ts'

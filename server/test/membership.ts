@@ -1,6 +1,6 @@
 /** Members for tests, registered through the contract, with numbers no person can have (born in 1900). */
 import { randomUUID } from 'node:crypto'
-import { putMember } from '#contract/members'
+import { putMember } from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
 import type { Node } from '#platform'
 import type { Person } from './person.ts'

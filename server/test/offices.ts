@@ -1,12 +1,12 @@
 /** The agencies of the province in a test house, and people who hold posts there. */
 import { randomUUID } from 'node:crypto'
-import { getCasePaper } from '#contract/casepapers'
-import * as contract from '#contract/cases'
-import { listMyTasks } from '#contract/tasks'
-import { agencies, agencyId } from '#agencies'
-import { putAreas } from '#areas'
-import type { OpenTestHouse, Person } from '#house'
-import { registers } from '#registers'
+import { getCasePaper } from '#contract/core/caseDocuments'
+import * as contract from '#contract/core/cases'
+import { listMyTasks } from '#contract/portal/tasks'
+import { agencies, agencyId } from '#modules/directory/agencies'
+import { putAreas } from '#modules/directory/areas'
+import type { OpenTestHouse, Person } from '#test-app'
+import { registers } from '#modules/directory/registers'
 import { readPdf } from './pdf.ts'
 
 /** Where the stories take place. The villages of the other 125 counties would take each test file five seconds. */

@@ -1,7 +1,7 @@
 /** Panels and their schedule for tests, through the contract. */
 import { randomUUID } from 'node:crypto'
 import type { BodyIn } from '#contract/operation'
-import * as contract from '#contract/panels'
+import * as contract from '#contract/appraisal/panels'
 import { addDays, dayOf, worksOn } from '#rules'
 import type { Person } from './person.ts'
 

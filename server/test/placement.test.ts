@@ -7,7 +7,7 @@
  */
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { openTestHouse, type OpenTestHouse } from '#house'
+import { openTestHouse, type OpenTestHouse } from '#test-app'
 import { migrate, migrationFolders, type Placement, platformTables } from '#platform'
 import { innerModules, modules } from '../intranet.ts'
 
@@ -247,7 +247,7 @@ describe('personal data', () => {
     const rated = 'ratings.rating'
     await owner.query(`insert into ${rated} (county, id, last_day) select county, id, platform.today() from members.member`)
     expect(await countAs('yigongli_app', rated, home.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
-    // The walls of an assessment have three sides: the last test of assessments/sessions.test.ts. Those of a video room open to it alone: rooms.test.ts.
+    // The walls of an assessment have three sides: the last test of server/modules/appraisal/assessments/sessions.test.ts. Those of a video room open to it alone: rooms.test.ts.
     // Nothing of the intranet can be written here: that its tables have a wall is asked above, who is let in by accessInside.test.ts.
     // The remaining modules test their own policies.
     const elsewhere = [

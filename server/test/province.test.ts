@@ -1,6 +1,6 @@
 /** The benchmarks write their province past the modules: it must still fit the tables. */
 import { expect, test } from 'vitest'
-import { house } from '#house'
+import { house } from '#test-app'
 import { buildProvince } from '../../bench/province.ts'
 
 // Was: a column that had gone, found only when somebody measured again.

@@ -1,6 +1,6 @@
 /**
  * Every result that was ever told, counted again by other code: PostgreSQL's exact decimals over the raw rows, as they stood at the moment of telling. It knows
- * nothing of rules/scoring.ts, and has the numbers of ASSESS-DROP and ASSESS-PANEL written out.
+ * nothing of rules/appraisal/scoring.ts, and has the numbers of ASSESS-DROP and ASSESS-PANEL written out.
  */
 import { type Context, sql } from '#platform'
 

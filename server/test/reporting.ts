@@ -2,9 +2,9 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import sharp from 'sharp'
 import type { BodyIn } from '#contract/operation'
-import * as contract from '#contract/reports'
-import { putEntry } from '#contract/registers'
-import type { OpenTestHouse, Person } from '#house'
+import * as contract from '#contract/public-services/reports'
+import { putEntry } from '#contract/directory/registers'
+import type { OpenTestHouse, Person } from '#test-app'
 import { groundIn } from '#procedures'
 import { deskAt } from './offices.ts'
 

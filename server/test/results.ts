@@ -1,7 +1,7 @@
 /** Results of an assessment, driven through HTTP. */
 import { createHash, randomUUID, verify } from 'node:crypto'
-import { getCase, openCase, takeStep } from '#contract/cases'
-import * as contract from '#contract/results'
+import { getCase, openCase, takeStep } from '#contract/core/cases'
+import * as contract from '#contract/appraisal/results'
 import type { Person } from './person.ts'
 import { readZip } from './zip.ts'
 

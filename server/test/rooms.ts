@@ -1,7 +1,7 @@
 /** People in video rooms, for tests: they call, take a seat and act there through the contract, and sit in the room by its real WebSocket. */
 import { randomUUID } from 'node:crypto'
 import type { Operation, ReturnsOf } from '#contract/operation'
-import * as rooms from '#contract/rooms'
+import * as rooms from '#contract/core/rooms'
 import type { FromPage, Participant, ToPage } from '#contract/video'
 import type { Person, Problem } from './person.ts'
 

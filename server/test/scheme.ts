@@ -1,8 +1,8 @@
 /** The scheme of an assessment, through the contract: drafted, changed, commented on, published. */
 import { randomUUID } from 'node:crypto'
-import { listAssessed } from '#contract/assessments'
+import { listAssessed } from '#contract/appraisal/assessments'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
-import * as contract from '#contract/schemes'
+import * as contract from '#contract/appraisal/schemes'
 import type { Person } from './person.ts'
 
 /** `organisationId`: the office that assesses. */

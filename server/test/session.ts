@@ -1,7 +1,7 @@
 /** A session of an assessment, through the contract: held, marked, calibrated and settled. */
 import { randomUUID } from 'node:crypto'
 import type { BodyIn } from '#contract/operation'
-import { calibrateMark, getSeatedSession, giveMarks, putSessionStep, settleSession } from '#contract/sessions'
+import { calibrateMark, getSeatedSession, giveMarks, putSessionStep, settleSession } from '#contract/appraisal/sessions'
 import type { Person } from './person.ts'
 
 /** `organisationId`: the office that assesses. */

@@ -8,10 +8,10 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { operations } from '#contract'
-import { getRegistration, takeMyStep, takeStep } from '#contract/floating'
+import { getRegistration, takeMyStep, takeStep } from '#contract/party-life/floating'
 import type { Operation, Side } from '#contract/operation'
-import { disputeParticipation, getLedger, getMyLedger } from '#contract/participations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#house'
+import { disputeParticipation, getLedger, getMyLedger } from '#contract/party-life/participations'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
 import { assigned, begun, bound, confirmed, departure, issued, openStory, registered, type Story, takenIn, today } from './floating.ts'
 
 let place: OpenTestHouse

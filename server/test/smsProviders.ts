@@ -6,7 +6,7 @@ import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { text as readText } from 'node:stream/consumers'
 import type { BodyIn } from '#contract/operation'
-import type { putSmsSettings } from '#contract/sms'
+import type { putSmsSettings } from '#contract/administration/sms'
 
 type Settings = BodyIn<typeof putSmsSettings>
 

@@ -1,9 +1,9 @@
 /** States and ends through the contract, and the meeting that they need. */
 import { randomUUID } from 'node:crypto'
-import * as attendance from '#contract/attendance'
-import * as cases from '#contract/cases'
-import * as meetings from '#contract/meetings'
-import * as recording from '#contract/record'
+import * as attendance from '#contract/party-life/attendance'
+import * as cases from '#contract/core/cases'
+import * as meetings from '#contract/party-life/meetings'
+import * as recording from '#contract/party-life/record'
 import type { Node } from '#platform'
 import type { Answers } from '#procedures'
 import { earlierToday } from './gathering.ts'

@@ -1,7 +1,7 @@
 /** The annual statistics and the national roster, through the contract. */
 import exceljs from 'exceljs'
-import { type NationalItem, nationalItems } from '#contract/national'
-import { getStatistics, listCounted, lockStatistics } from '#contract/statistics'
+import { type NationalItem, nationalItems } from '#contract/membership/national'
+import { getStatistics, listCounted, lockStatistics } from '#contract/membership/statistics'
 import type { Node } from '#platform'
 import type { Person } from './person.ts'
 

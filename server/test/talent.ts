@@ -1,8 +1,8 @@
 /** A talent applies outside and is judged inside, through the contract. */
 import { randomUUID } from 'node:crypto'
-import { openMyCase } from '#contract/cases'
-import { declareTies, listMyReviews, putVerdict } from '#contract/judging'
-import type { OpenTestHouse, Person } from '#house'
+import { openMyCase } from '#contract/core/cases'
+import { declareTies, listMyReviews, putVerdict } from '#contract/intranet/judging'
+import type { OpenTestHouse, Person } from '#test-app'
 import type { Node } from '#platform'
 import { checkCharacter } from '#rules'
 import { chosen, type Desk, deskAt } from './offices.ts'

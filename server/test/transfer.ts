@@ -1,7 +1,7 @@
 /** For tests: a transfer driven through HTTP, step by step or the whole way. */
 import { randomUUID } from 'node:crypto'
-import { getCase, openCase, openMyCase, takeStep } from '#contract/cases'
-import { getCasePaper } from '#contract/casepapers'
+import { getCase, openCase, openMyCase, takeStep } from '#contract/core/cases'
+import { getCasePaper } from '#contract/core/caseDocuments'
 import type { Node } from '#platform'
 import type { Member } from '#procedures'
 import type { Person } from './person.ts'

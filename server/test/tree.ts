@@ -1,6 +1,6 @@
 /** Small trees of organisations for tests, planted through the module's own function. */
 import { randomUUID } from 'node:crypto'
-import { addOrganisations, type Kind, pathUnder, recountAll } from '#organisations'
+import { addOrganisations, type Kind, pathUnder, recountAll } from '#modules/directory/organisations'
 import type { Context, Node } from '#platform'
 
 /** One organisation of a tree; names are unique in it, superiors come first. */

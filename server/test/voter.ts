@@ -1,8 +1,8 @@
 /** Votes as the phone does, with the phone's own code: takes a token as oneself, and hands the ballot in as nobody. */
-import { getBox, putBallot, putMyToken } from '#contract/ballots'
+import { getBox, putBallot, putMyToken } from '#contract/party-life/ballots'
 import type { BodyIn } from '#contract/operation'
-import { askAgain, askForToken, type Asking, sealBallot, tokenOf } from '../../web/mobile/reviews/secrecy.ts'
-import { ballotOf, type Line } from '../../web/mobile/reviews/ownLine.ts'
+import { askAgain, askForToken, type Asking, sealBallot, tokenOf } from '../../web/mobile/party-life/reviews/secrecy.ts'
+import { ballotOf, type Line } from '../../web/mobile/party-life/reviews/ownLine.ts'
 import type { Person } from './person.ts'
 
 export { askForToken }

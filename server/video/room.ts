@@ -6,7 +6,7 @@ import { type Granted, type Relay, relaysFor } from './grants.ts'
 import type { Report, Wanted } from './media/orders.ts'
 import type { MediaProcess } from './mediaProcess.ts'
 import type { Ordered } from './orderBook.ts'
-import type { Note, Owed, Why } from './owed.ts'
+import type { Note, Owed, Why } from './pendingEvents.ts'
 
 const most = { publishing: 30, present: 200 }
 /** Up to so many others are all seen large; on a poor line only so many are seen at all. */

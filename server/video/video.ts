@@ -7,11 +7,11 @@ import type { Logger } from 'pino'
 import type { WebSocket, WebSocketServer } from 'ws'
 import type { Grant, OpenRoom, VideoEngine, VideoEvent } from './engine.ts'
 import { goodMilliseconds, type Granted, readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
-import { type Admitted, serveLine } from './line.ts'
+import { type Admitted, serveLine } from './socket.ts'
 import type { MediaSettings } from './media/orders.ts'
 import { MediaProcess } from './mediaProcess.ts'
 import { OrderBook } from './orderBook.ts'
-import { Owed, touchMilliseconds } from './owed.ts'
+import { Owed, touchMilliseconds } from './pendingEvents.ts'
 import { type Page, Room } from './room.ts'
 
 export interface VideoSettings extends MediaSettings {

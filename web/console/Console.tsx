@@ -7,17 +7,17 @@ import { LocalRules } from '../shared/localRules.ts'
 import { SessionGate } from '../shared/session.tsx'
 // What all pages share stands before what a page has of its own, and paper after both: of equal rules the last holds.
 import './console.css'
-import './field/field.css'
-import './list/list.css'
-import './gathering/gathering.css'
-import { isCounter, Keeping } from './counter/keeping.ts'
+import './ui/field/field.css'
+import './ui/list/list.css'
+import './party-life/meetings/gathering/gathering.css'
+import { isCounter, Keeping } from './core/cases/counter/keeping.ts'
 import { Frame } from './frame/Frame.tsx'
 import { Looks } from './frame/Looks.tsx'
-import { Undoing } from './frame/undo.tsx'
+import { Undoing } from './ui/undo.tsx'
 import './narrow.css'
 import './print.css'
 
-const FirstRun = lazy(async () => ({ default: (await import('./setup/FirstRun.tsx')).FirstRun }))
+const FirstRun = lazy(async () => ({ default: (await import('./administration/setup/FirstRun.tsx')).FirstRun }))
 
 /** The token of the link that `npm run setup` prints, if that link was opened. */
 const setupToken = (): string | undefined =>

@@ -4,7 +4,7 @@ import zhShared from '../shared/i18n/zh/shared.json'
 import zhConsole from '../shared/i18n/zh/console.json'
 import { startFace } from '../shared/start.tsx'
 import { Console } from './Console.tsx'
-import { becomeCounter, isCounter } from './counter/keeping.ts'
+import { becomeCounter, isCounter } from './core/cases/counter/keeping.ts'
 
 if (isCounter()) becomeCounter()
 startBranding()

@@ -6,7 +6,7 @@
 import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

@@ -11,12 +11,12 @@
 import { readFile } from 'node:fs/promises'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { duties } from '#duties'
-import { demoId } from '#organisations'
+import { duties } from '#modules/party-life/duties'
+import { demoId } from '#modules/directory/organisations'
 import { type Context, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { launch, noOldChromium } from './browser.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
 import { ask, dayMilliseconds, Phone, type PhoneOf } from './phone.ts'
 
 const organisationId = demoId('branch', '隔界村')

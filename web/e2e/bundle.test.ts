@@ -6,8 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
-import { innerIn, innerSentences } from '../../server/test/outside.ts'
-import { type Faces, openFaces } from './faces.ts'
+import { innerIn, innerSentences } from '../../server/test/intranetIsolation.ts'
+import { type Faces, openFaces } from './testSite.ts'
 
 const mostKilobytes = 200
 

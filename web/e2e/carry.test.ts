@@ -12,7 +12,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { launch } from './browser.ts'
-import { barriers, type Faces, keepPicture, openFaces, tellTime } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, tellTime } from './testSite.ts'
 
 const recorder = '白云芬'
 const carrier = '盘文亮'

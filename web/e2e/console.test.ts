@@ -6,7 +6,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
-import { barriers, type Faces, inBothThemes, keepPicture, openFaces, toPage } from './faces.ts'
+import { barriers, type Faces, inBothThemes, keepPicture, openFaces, toPage } from './testSite.ts'
 
 /** A story walks through many pages; on a busy machine each takes its time. */
 const storyMilliseconds = 300_000

@@ -9,10 +9,10 @@ import { basename, join } from 'node:path'
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { agencyId } from '#agencies'
+import { agencyId } from '#modules/directory/agencies'
 import { clockAhead, dateAhead } from '#platform'
 import { checkCharacter } from '#rules'
-import { type Faces, inBothThemes, keepPicture, looked, openFaces } from './faces.ts'
+import { type Faces, inBothThemes, keepPicture, looked, openFaces } from './testSite.ts'
 
 let faces: Faces
 let page: Page

@@ -1,6 +1,6 @@
 /** A county settles its own affairs: it lays down how a rule reads there, and its agencies say where they are found. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, inBothThemes, keepPicture, openFaces, toPage } from './faces.ts'
+import { type Faces, inBothThemes, keepPicture, openFaces, toPage } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { dayOf } from '../shared/dates.ts'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
 import { ask } from './phone.ts'
 
 let faces: Faces

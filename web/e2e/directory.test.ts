@@ -1,6 +1,6 @@
 /** The top administrator maintains agencies and items on the console. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, looked, openFaces } from './faces.ts'
+import { type Faces, looked, openFaces } from './testSite.ts'
 
 let faces: Faces
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
 import { catchUp, setClock, sql, transact } from '#platform'
 import { doWhole } from '../../server/test/passTime.ts'
-import { type Faces, looked as lookedAt, openFaces, settled, tellTime } from './faces.ts'
+import { type Faces, looked as lookedAt, openFaces, settled, tellTime } from './testSite.ts'
 import { type Answers, fill } from './fill.ts'
 
 let faces: Faces

@@ -15,10 +15,10 @@ import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader'
-import { demoId } from '#organisations'
+import { demoId } from '#modules/directory/organisations'
 import { contentOf, fromBase45, openTrust, proofSeconds, verify } from '#pass'
 import { dayOf } from '#rules'
-import { barriers, type Faces, keepPicture, openFaces, settled } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, settled } from './testSite.ts'
 import { ask, inStore } from './phone.ts'
 
 const who = { member: '龙正华', secretary: '陈国安', town: '刘德芳', kunming: '马晓东', atTheDoor: '邓丽娟', recorder: '赵文' }

@@ -1,7 +1,7 @@
 /** One hard case through a whistle and three co-building units. Each finds it on 今天, and nobody loads a page twice. */
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { barriers, type Faces, keepPicture, settled, toPage } from './faces.ts'
+import { barriers, type Faces, keepPicture, settled, toPage } from './testSite.ts'
 import { type Answers, fill } from './fill.ts'
 
 const what = '楼顶的彩钢房租给了商户，巷子路烂，吊车进不去'

@@ -1,7 +1,7 @@
 /** A top administrator enters a year from the notice's text, and confirms a default value of a rule. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, calendarOf, dayOf } from '#rules'
-import { type Faces, looked, openFaces, toPage } from './faces.ts'
+import { type Faces, looked, openFaces, toPage } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

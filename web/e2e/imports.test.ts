@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { checkCharacter } from '#rules'
 import { buildWorkbook } from '../../server/test/importFile.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 /** The head of a county draws a grid and lays official boundaries under it; the browser asks no other address. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, inBothThemes, keepPicture, openFaces } from './faces.ts'
+import { type Faces, inBothThemes, keepPicture, openFaces } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

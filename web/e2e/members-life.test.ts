@@ -3,8 +3,8 @@
  * elected secretary there. Her village meanwhile loses a member, compares its roster and has a year counted. Papers are kept in test-results/papers.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { getMyDues } from '#contract/dues'
-import { getMyMember } from '#contract/members'
+import { getMyDues } from '#contract/membership/dues'
+import { getMyMember } from '#contract/directory/members'
 import { addMonths } from '#rules'
 import { becomeMember, phone } from './life/admission.ts'
 import { payDues } from './life/dues.ts'

@@ -4,7 +4,7 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, settled } from './testSite.ts'
 
 const mostTapsAndKeys = 40
 

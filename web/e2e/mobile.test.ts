@@ -5,7 +5,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
-import { barriers, type Faces, inBothThemes, keepPicture, type Look, openFaces, settled } from './faces.ts'
+import { barriers, type Faces, inBothThemes, keepPicture, type Look, openFaces, settled } from './testSite.ts'
 import { inStore } from './phone.ts'
 
 const secretary = '李阿普'

@@ -9,8 +9,8 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { notify, sql, transact } from '#platform'
 import { innerModules } from '../../server/intranet.ts'
-import { filesBelow } from '../../server/test/imports.ts'
-import { type Faces, openFaces, settled } from './faces.ts'
+import { filesBelow } from '../../server/test/importGraph.ts'
+import { type Faces, openFaces, settled } from './testSite.ts'
 
 const home = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
@@ -47,7 +47,7 @@ const ofInnerRoles = '/console/'
 
 /** All addresses in the modules, as they are written there: nothing else in them begins with a slash and a small letter. */
 function addresses(): string[] {
-  const files = [...filesBelow(home, 'server/modules'), 'web/shared/turns.ts'].filter(
+  const files = [...filesBelow(home, 'server/modules'), 'web/shared/tasks.ts'].filter(
     (path) => !path.endsWith('.test.ts') && !toOthers.includes(path) && !isInner(path),
   )
   const written = files.flatMap((path) => [...readFileSync(join(home, path), 'utf8').matchAll(/(['`])(\/[a-z].*?)\1/g)])

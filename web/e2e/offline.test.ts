@@ -6,8 +6,8 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { lag, sql, transact } from '#platform'
 import { timeOf } from '../shared/dates.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
-import { openLine } from './line.ts'
+import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { openLine } from './network.ts'
 import { ask, inStore } from './phone.ts'
 
 let faces: Faces

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, looked, openFaces, toPage } from './faces.ts'
+import { barriers, type Faces, keepPicture, looked, openFaces, toPage } from './testSite.ts'
 
 let faces: Faces
 

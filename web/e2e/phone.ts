@@ -1,7 +1,7 @@
 /** Phones of a story that lasts for days. Each has a clock of its own, which may be wrong, and is in range or out of it. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import type { Faces } from './faces.ts'
+import type { Faces } from './testSite.ts'
 
 export const dayMilliseconds = 86_400_000
 

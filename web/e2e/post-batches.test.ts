@@ -1,6 +1,6 @@
 /** The county's organisation department approves the demo's post batch on the console. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, looked, openFaces } from './faces.ts'
+import { type Faces, looked, openFaces } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

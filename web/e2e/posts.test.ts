@@ -7,8 +7,8 @@
 import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { demoId } from '#organisations'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './faces.ts'
+import { demoId } from '#modules/directory/organisations'
+import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

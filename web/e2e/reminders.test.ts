@@ -5,7 +5,7 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, settled } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

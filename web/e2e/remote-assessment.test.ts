@@ -3,8 +3,8 @@
  * secretaries' reports, the archive. The chapters are in assessment/; the clock is moved on from session to session.
  */
 import { expect, onTestFinished, test } from 'vitest'
-import { getGrant, getRoomRecord } from '#contract/rooms'
-import { demoId } from '#organisations'
+import { getGrant, getRoomRecord } from '#contract/core/rooms'
+import { demoId } from '#modules/directory/organisations'
 import { setClock } from '#platform'
 import { dayOf } from '#rules'
 import { joinLightly } from '../../server/test/lightClient.ts'

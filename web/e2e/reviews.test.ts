@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'

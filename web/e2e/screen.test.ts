@@ -4,16 +4,16 @@
  */
 import type { CDPSession, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
-import { putAttendance } from '#contract/attendance'
-import { getGathering, notifyGathering, putGathering, startGathering } from '#contract/meetings'
-import { confirmGathering, putRecord } from '#contract/record'
-import { searchOrganisations } from '#contract/organisations'
-import { demoId, findNode } from '#organisations'
+import { putAttendance } from '#contract/party-life/attendance'
+import { getGathering, notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
+import { confirmGathering, putRecord } from '#contract/party-life/record'
+import { searchOrganisations } from '#contract/directory/organisations'
+import { demoId, findNode } from '#modules/directory/organisations'
 import { type Node, transact } from '#platform'
 import { registerMembers } from '../../server/test/membership.ts'
 import { Person, signInAs } from '../../server/test/person.ts'
 import { report } from '../../server/test/reporting.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
 
 const viewer = '王海燕'
 

@@ -1,6 +1,6 @@
 /** Signing in, on all three faces: by code, by one tap in the demo, and what is said when it goes wrong. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

@@ -1,7 +1,7 @@
 /** 短信设置 and 激活码 on the demo: from the settings to the log, and from a printed slip to a signed-in phone. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
-import { type Faces, inBothThemes, openFaces } from './faces.ts'
+import { type Faces, inBothThemes, openFaces } from './testSite.ts'
 
 let faces: Faces
 let admin: string

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
-import { type Faces, inBothThemes, looked, openFaces } from './faces.ts'
+import { type Faces, inBothThemes, looked, openFaces } from './testSite.ts'
 import { hardCase, whereItIsFound } from './hard-case.ts'
 import { inStore } from './phone.ts'
 

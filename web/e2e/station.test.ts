@@ -7,7 +7,7 @@ import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { readPdf } from '../../server/test/pdf.ts'
-import { type Faces, looked, openFaces } from './faces.ts'
+import { type Faces, looked, openFaces } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

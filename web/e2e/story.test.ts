@@ -5,13 +5,13 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { listDuties } from '#contract/duties'
-import { demoId, findNode } from '#organisations'
+import { listDuties } from '#contract/party-life/duties'
+import { demoId, findNode } from '#modules/directory/organisations'
 import { transact } from '#platform'
 import { dayOf } from '#rules'
 import { timeOf } from '../shared/dates.ts'
 import { signInAs } from '../../server/test/person.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'

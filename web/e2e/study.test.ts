@@ -2,8 +2,8 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { tone } from '../../server/test/sound.ts'
-import { barriers, type Faces, keepPicture, openFaces, toPage } from './faces.ts'
-import { type Line, openLine } from './line.ts'
+import { barriers, type Faces, keepPicture, openFaces, toPage } from './testSite.ts'
+import { type Line, openLine } from './network.ts'
 
 let faces: Faces
 let line: Line

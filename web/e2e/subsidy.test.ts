@@ -4,9 +4,9 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { agencyId } from '#agencies'
+import { agencyId } from '#modules/directory/agencies'
 import { addDays, dayOf } from '#rules'
-import { type Faces, keepPicture, looked, openFaces } from './faces.ts'
+import { type Faces, keepPicture, looked, openFaces } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Scope, sql } from '#platform'
 import { addDays } from '#rules'
-import { tablesWith } from '../../server/test/canaries.ts'
+import { tablesWith } from '../../server/test/leakMarkers.ts'
 import { sendRosters } from '../../server/test/roster.ts'
 import { confirm, moveAndPublish, takeOffice } from './zones/appointment.ts'
 import { byDisc, byHttp, pairZones } from './zones/exchange.ts'

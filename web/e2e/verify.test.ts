@@ -12,9 +12,9 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
 import { openTrust, outcomes, qrLevel, verify } from '#pass'
 import { content, later, now, scenes, trustBytes } from '#pass/example'
-import { serveFaces } from '../../server/faces.ts'
+import { serveFaces } from '../../server/staticPages.ts'
 import { launch } from './browser.ts'
-import { barriers, keepPicture } from './faces.ts'
+import { barriers, keepPicture } from './testSite.ts'
 
 let app: FastifyInstance
 let url: string

@@ -1,6 +1,6 @@
 /** The branch's year: what is missing this quarter is arranged with one touch, accepted, and then nothing is missing; the console shows it. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, toPage } from './faces.ts'
+import { barriers, type Faces, keepPicture, openFaces, toPage } from './testSite.ts'
 
 let faces: Faces
 beforeAll(async () => {

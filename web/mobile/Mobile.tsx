@@ -9,9 +9,9 @@ import { InPostAt, type Post, SessionGate, useSession } from '../shared/session.
 import { Loading } from '../shared/states.tsx'
 import { Home } from './home/Home.tsx'
 import { MyReports } from './home/MyReports.tsx'
-import type { GatheringPath } from './meeting/gathering.ts'
-import { Missing } from './parts/Missing.tsx'
-import { TruthLine } from './sync/TruthLine.tsx'
+import type { GatheringPath } from './party-life/meetings/meeting/gathering.ts'
+import { Missing } from './ui/Missing.tsx'
+import { TruthLine } from './portal/sync/SyncStatusBar.tsx'
 import './mobile.css'
 
 // Pages of one area come in one file when the first of them is opened: where the signal is weak, each file more is a wait.
@@ -90,38 +90,38 @@ const CarryOut = lazy(async () => ({ default: (await carry()).CarryOut }))
 const Door = lazy(async () => ({ default: (await carry()).Door }))
 const Pass = lazy(async () => ({ default: (await carry()).Pass }))
 const ShortLink = lazy(async () => ({ default: (await import('./ShortLink.tsx')).ShortLink }))
-const Rate = lazy(async () => ({ default: (await import('./ratings/Rate.tsx')).RateByLink }))
-const Reviews = lazy(async () => ({ default: (await import('./reviews/Reviews.tsx')).Reviews }))
-const Appraisal = lazy(async () => ({ default: (await import('./appraisal/Appraisal.tsx')).Appraisal }))
-const Assessed = lazy(async () => ({ default: (await import('./assessed/Assessed.tsx')).Assessed }))
-const Assessing = lazy(async () => ({ default: (await import('./assessing/Assessing.tsx')).Assessing }))
-const Talent = lazy(async () => ({ default: (await import('./talent/Talent.tsx')).Talent }))
-const Dues = lazy(async () => ({ default: (await import('./dues/Dues.tsx')).Dues }))
-const Admissions = lazy(async () => ({ default: (await import('./admission/Admissions.tsx')).Admissions }))
-const Sessions = lazy(async () => ({ default: (await import('./sessions/Sessions.tsx')).Sessions }))
-const Proposals = lazy(async () => ({ default: (await import('./transfers/Proposals.tsx')).Proposals }))
-const Floating = lazy(async () => ({ default: (await import('./floating/Floating.tsx')).Floating }))
-const rooms = () => import('./rooms/RoomPages.tsx')
+const Rate = lazy(async () => ({ default: (await import('./public-services/ratings/Rate.tsx')).RateByLink }))
+const Reviews = lazy(async () => ({ default: (await import('./party-life/reviews/Reviews.tsx')).Reviews }))
+const Appraisal = lazy(async () => ({ default: (await import('./appraisal/assessments/appraisal/Appraisal.tsx')).Appraisal }))
+const Assessed = lazy(async () => ({ default: (await import('./appraisal/assessments/assessed/Assessed.tsx')).Assessed }))
+const Assessing = lazy(async () => ({ default: (await import('./appraisal/assessments/assessing/Assessing.tsx')).Assessing }))
+const Talent = lazy(async () => ({ default: (await import('./public-services/talents/Talent.tsx')).Talent }))
+const Dues = lazy(async () => ({ default: (await import('./membership/dues/Dues.tsx')).Dues }))
+const Admissions = lazy(async () => ({ default: (await import('./membership/admission/Admissions.tsx')).Admissions }))
+const Sessions = lazy(async () => ({ default: (await import('./appraisal/assessments/sessions/Sessions.tsx')).Sessions }))
+const Proposals = lazy(async () => ({ default: (await import('./membership/transfers/Proposals.tsx')).Proposals }))
+const Floating = lazy(async () => ({ default: (await import('./party-life/floating/Floating.tsx')).Floating }))
+const rooms = () => import('./core/rooms/RoomPages.tsx')
 const RoomPage = lazy(async () => ({ default: (await rooms()).RoomPage }))
 const ByVideo = lazy(async () => ({ default: (await rooms()).GatheringByVideo }))
 const Invited = lazy(async () => ({ default: (await rooms()).Invited }))
 const Calls = lazy(async () => {
   await firstPageShown()
-  return { default: (await import('./rooms/Calls.tsx')).Calls }
+  return { default: (await import('./core/rooms/Calls.tsx')).Calls }
 })
 const Prepared = lazy(async () => {
   await firstPageShown()
-  return { default: (await import('./carry/Prepared.tsx')).Prepared }
+  return { default: (await import('./portal/sync/carry/Prepared.tsx')).Prepared }
 })
 const HandIn = lazy(async () => {
   await firstPageShown()
-  return { default: (await import('./reviews/HandIn.tsx')).HandIn }
+  return { default: (await import('./party-life/reviews/HandIn.tsx')).HandIn }
 })
 const TrustAhead = lazy(async () => {
   await firstPageShown()
   // Nobody waits for it: it leaves a weak network to what is being looked at.
   await new Promise((resolve) => setTimeout(resolve, laterMilliseconds))
-  return { default: (await import('./pass/TrustAhead.tsx')).TrustAhead }
+  return { default: (await import('./party-life/floating/pass/TrustAhead.tsx')).TrustAhead }
 })
 
 const laterMilliseconds = 15_000

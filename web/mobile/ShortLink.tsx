@@ -1,14 +1,14 @@
 /** `/c`, the fixed address in text messages: mobile number and short code lead to the personal link that a message may not carry. */
 import { type FormEvent, useState } from 'react'
-import { openSmsLink } from '#contract/sms'
+import { openSmsLink } from '#contract/administration/sms'
 import { phoneIn } from '../shared/digits.ts'
 import { addWords, useT } from '../shared/i18n.ts'
-import en from '../shared/i18n/en/shortLink.json'
-import zh from '../shared/i18n/zh/shortLink.json'
+import en from '../shared/administration/sms/i18n/shortLink.en.json'
+import zh from '../shared/administration/sms/i18n/shortLink.zh.json'
 import { useAction } from '../shared/query.ts'
-import { Fields } from './parts/Fields.tsx'
-import { Page } from './parts/Page.tsx'
-import { Wrong } from './parts/Wrong.tsx'
+import { Fields } from './ui/Fields.tsx'
+import { Page } from './ui/Page.tsx'
+import { Wrong } from './ui/Wrong.tsx'
 
 addWords({ shortLink: zh }, { shortLink: en })
 

@@ -7,9 +7,9 @@ import zhShared from '../shared/i18n/zh/shared.json'
 import { startOffline } from '../shared/offline/offline.ts'
 import { startFace } from '../shared/start.tsx'
 import { Mobile } from './Mobile.tsx'
-import { covers, holdsWords } from './sync/kinds.ts'
+import { covers, holdsWords } from './portal/sync/kinds.ts'
 
-const Kiosk = lazy(async () => ({ default: (await import('./kiosk/Kiosk.tsx')).Kiosk }))
+const Kiosk = lazy(async () => ({ default: (await import('./public-services/services/kiosk/Kiosk.tsx')).Kiosk }))
 
 if (!isKiosk) startOffline(holdsWords, covers)
 startBranding()

@@ -1,4 +1,4 @@
-import { listAssessments } from '#contract/assessments'
+import { listAssessments } from '#contract/appraisal/assessments'
 import { holds } from '#contract/roles'
 import { useT } from '../shared/i18n.ts'
 import { useOperation } from '../shared/query.ts'

@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import { setLanguage, useLanguage, useSay, useT } from '../shared/i18n.ts'
-import { chooseTheme, useTheme } from '../shared/looks.ts'
+import { chooseTheme, useTheme } from '../shared/appearance.ts'
 import { useSession } from '../shared/session.tsx'
 import { useGo } from './steer/Way.tsx'
 

@@ -1,11 +1,11 @@
 /** The first sign-in with a printed activation code. Loaded on demand, to keep the phone's first visit small. */
 import { type FormEvent, useId, useState } from 'react'
-import { activate } from '#contract/activation'
+import { activate } from '#contract/administration/activation'
 import { deviceId } from './device.ts'
 import { phoneIn } from './digits.ts'
 import { addWords, useT } from './i18n.ts'
-import en from './i18n/en/activate.json'
-import zh from './i18n/zh/activate.json'
+import en from './administration/activation/i18n/activate.en.json'
+import zh from './administration/activation/i18n/activate.zh.json'
 import { useAction } from './query.ts'
 
 addWords({ activate: zh }, { activate: en })

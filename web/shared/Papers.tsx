@@ -1,6 +1,6 @@
 /** Papers that belong to a record, each opened by one press beside the page. */
 import { useState } from 'react'
-import { getGatheringFile } from '#contract/meetings'
+import { getGatheringFile } from '#contract/party-life/meetings'
 import { callForFile, type Problem } from './client.ts'
 import { useT } from './i18n.ts'
 

@@ -1,6 +1,6 @@
 /** Proving once more that it is me, before a sensitive act: a code to my own phone, or my password. The act then goes on by itself. */
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react'
-import { prove, requestProof } from '#contract/identity'
+import { prove, requestProof } from '#contract/portal/identity'
 import { provideProof } from './client.ts'
 import { useT } from './i18n.ts'
 import { useAction } from './query.ts'

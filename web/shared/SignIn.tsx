@@ -1,14 +1,14 @@
 /** Signing in: phone and code, or password; in the demo its people, one tap each. The same page for all three faces. */
 import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 'react'
-import { listDemoPeople, requestCode, signIn } from '#contract/identity'
+import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { Logo } from './branding.tsx'
 import { Problem } from './client.ts'
 import { phoneIn } from './digits.ts'
 import { deviceId } from './device.ts'
 import { addWords, setLanguage, useLanguage, useT } from './i18n.ts'
-import en from './i18n/en/signIn.json'
-import zh from './i18n/zh/signIn.json'
-import { chooseElder, useElder } from './looks.ts'
+import en from './portal/identity/i18n/signIn.en.json'
+import zh from './portal/identity/i18n/signIn.zh.json'
+import { chooseElder, useElder } from './appearance.ts'
 import { useAction, useOperation } from './query.ts'
 import './sign-in.css'
 

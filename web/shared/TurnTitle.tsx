@@ -1,4 +1,4 @@
-import type { Turn } from './turns.ts'
+import type { Turn } from './tasks.ts'
 
 /** What waits, with how grave and how late it is. */
 export const TurnTitle = ({ title, grave, late }: Pick<Turn, 'title' | 'grave' | 'late'>) => (

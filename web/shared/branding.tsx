@@ -1,7 +1,7 @@
 /** The installation's display name and logo. They are stored on the device, so they show at once and without a network. */
 import { useSyncExternalStore } from 'react'
 import type { ReturnsOf } from '#contract/operation'
-import { getBranding, getLogo, getManifest } from '#contract/setup'
+import { getBranding, getLogo, getManifest } from '#contract/administration/setup'
 import { addressOf, callAsNobody } from './client.ts'
 import { keep, kept } from './device.ts'
 import { setAppName } from './i18n.ts'

@@ -1,8 +1,8 @@
 /** Public facts of the installation that pages need without a network and without a session: its region and its holiday schedules. */
 import { useEffect, useSyncExternalStore } from 'react'
-import { listHolidaySchedules } from '#contract/holidays'
+import { listHolidaySchedules } from '#contract/directory/holidays'
 import type { Operation, ReturnsOf } from '#contract/operation'
-import { getRegion } from '#contract/provisions'
+import { getRegion } from '#contract/directory/provisions'
 import { setEnteredSchedules } from '#rules'
 import { addressOf } from './client.ts'
 import { keep, kept } from './device.ts'

@@ -1,6 +1,6 @@
 /** What just happened below an organisation, as it happens: server-sent events that resume by themselves where they were cut. */
 import type { z } from 'zod'
-import { followHappenings, type Happening } from '#contract/overview'
+import { followHappenings, type Happening } from '#contract/portal/overview'
 import { addressOf } from './client.ts'
 import { deviceId, kept } from './device.ts'
 

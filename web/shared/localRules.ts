@@ -1,6 +1,6 @@
 /** What is laid down for the county one acts in, so that rules judged on this device read as they do there. */
 import { useEffect } from 'react'
-import { listProvisions } from '#contract/provisions'
+import { listProvisions } from '#contract/directory/provisions'
 import { useOperation } from './query.ts'
 import { useSession } from './session.tsx'
 
@@ -20,7 +20,7 @@ export function LocalRules({ county }: { county?: string }): null {
   const laid = useOperation(listProvisions, { query: { at: at ?? '' } }, { enabled: at !== undefined }).data?.items
   useEffect(() => {
     if (laid === undefined || laid.length === 0) return undefined
-    const letGo = import('./heldWordings.ts').then(({ holdToo }) => holdToo(laid))
+    const letGo = import('./ruleOverrides.ts').then(({ holdToo }) => holdToo(laid))
     return () => void letGo.then((release) => release())
   }, [laid])
   return null

@@ -10,7 +10,7 @@ import {
 } from '@tanstack/react-query'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { call, type Input, Problem } from './client.ts'
-import { holdPlace, showWrong } from './place.ts'
+import { holdPlace, showWrong } from './focus.ts'
 
 /** One for each face. An answer is fresh for a few seconds; a lost connection is tried again, a refusal is not. */
 export function newQueryClient(): QueryClient {

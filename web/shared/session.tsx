@@ -1,7 +1,7 @@
 /** Who is signed in on this device, and in which of their posts they act. */
 import { createContext, lazy, Suspense, useContext, useEffect, useState, type ReactNode } from 'react'
 import type { z } from 'zod'
-import { me as meOperation, type Me as MeShape, type Post as PostShape, signOut as signOutOperation } from '#contract/identity'
+import { me as meOperation, type Me as MeShape, type Post as PostShape, signOut as signOutOperation } from '#contract/portal/identity'
 import { isOffice } from '#contract/roles'
 import { type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { Logo } from './branding.tsx'

@@ -1,7 +1,7 @@
 /** What others have done meanwhile: a new notice says that something has changed, so everything that is shown is read again, one's own posts too. */
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useRef } from 'react'
-import { listNotifications } from '#contract/notifications'
+import { listNotifications } from '#contract/portal/notifications'
 import { useOperation } from './query.ts'
 
 /** @param limit notices the page asks for anyway @param every milliseconds; without it they are looked at when the page is opened */

@@ -1,6 +1,6 @@
 /** In elder mode the verdict can be heard. Not shown where the device has no voice. */
 import { useT } from '../shared/i18n.ts'
-import { useReading } from '../shared/reading.ts'
+import { useReading } from '../shared/readAloud.ts'
 
 export function Aloud({ text }: { text: string }) {
   const t = useT()

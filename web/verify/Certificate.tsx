@@ -3,16 +3,16 @@
  * for its keys and for a list that thousands of certificates share.
  */
 import { useEffect, useRef, useState } from 'react'
-import { numberInParts } from '#contract/cases'
-import { getCertificateIssuer } from '#contract/certificates'
+import { numberInParts } from '#contract/core/cases'
+import { getCertificateIssuer } from '#contract/core/certificates'
 import type { ReturnsOf } from '#contract/operation'
 import { type CertificateContent, certificateIn, type CertificateOutcome, verifyCertificate } from '#pass'
 import { Logo } from '../shared/branding.tsx'
-import { untilInWords } from '../shared/certificates/words.ts'
+import { untilInWords } from '../shared/core/certificates/translations.ts'
 import { showDay } from '../shared/dates.ts'
 import { useLanguage, useT } from '../shared/i18n.ts'
-import { useElder } from '../shared/looks.ts'
-import { Judged, type Tone } from '../shared/pass/VerdictCard.tsx'
+import { useElder } from '../shared/appearance.ts'
+import { Judged, type Tone } from '../shared/party-life/floating/VerdictCard.tsx'
 import { Aloud } from './Aloud.tsx'
 import { Switches } from './Switches.tsx'
 

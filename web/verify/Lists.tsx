@@ -1,7 +1,7 @@
 /** The truth about the lists: as of when, whether newer ones are being fetched, and that it works without a network. */
 import { showMoment } from '../shared/dates.ts'
 import { useLanguage, useT } from '../shared/i18n.ts'
-import { type KeptTrust, renewTrust } from '../shared/pass/trust.ts'
+import { type KeptTrust, renewTrust } from '../shared/party-life/floating/trust.ts'
 
 export function Lists({ state, trust, renewing, renewedAt }: KeptTrust) {
   const t = useT()

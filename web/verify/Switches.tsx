@@ -1,6 +1,6 @@
 /** Large text, light or dark, language. */
 import { currentLanguage, setLanguage, useT } from '../shared/i18n.ts'
-import { chooseElder, chooseTheme, useElder, useTheme } from '../shared/looks.ts'
+import { chooseElder, chooseTheme, useElder, useTheme } from '../shared/appearance.ts'
 
 export function Switches() {
   const t = useT()

@@ -13,7 +13,7 @@ import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
 import { brotliCompressSync, constants } from 'node:zlib'
 import sharp from 'sharp'
-import { putFile } from '#contract/files'
+import { putFile } from '#contract/portal/files'
 import type * as platform from '#platform'
 import type { House, Module } from '#platform'
 import type * as openModule from '../../open.ts'
@@ -49,7 +49,7 @@ async function unpack(commit: string): Promise<string> {
   run('git', 'archive', `--output=${tree}.tar`, commit)
   run('tar', '-xf', `${tree}.tar`, '-C', tree)
   await symlink(join(root, 'node_modules'), join(tree, 'node_modules'))
-  const seed = join(tree, 'server/modules/areas/seed.ts')
+  const seed = join(tree, 'server/modules/directory/areas/seed.ts')
   await writeFile(
     seed,
     (await readFile(seed, 'utf8')).replace('  return areas\n', `  return areas.filter(({ code }) => ${keptAreas}.test(code))\n`),

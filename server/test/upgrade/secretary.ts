@@ -1,9 +1,9 @@
 /** What the demo's branch secretary does through the API. The same calls go to a released version and, after the upgrade, to this one. */
 import { createHash, randomUUID } from 'node:crypto'
-import { getFile } from '#contract/files'
-import { requestCode, signIn } from '#contract/identity'
-import { listGatherings } from '#contract/meetings'
-import { listMembers } from '#contract/members'
+import { getFile } from '#contract/portal/files'
+import { requestCode, signIn } from '#contract/portal/identity'
+import { listGatherings } from '#contract/party-life/meetings'
+import { listMembers } from '#contract/directory/members'
 import { placeOf, type ReturnsOf } from '#contract/operation'
 import { type House, sessionCookie } from '#platform'
 import { Person } from '../person.ts'

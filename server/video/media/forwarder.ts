@@ -1,10 +1,10 @@
 /** The built-in engine: it passes packets on and decodes nothing. */
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { Down } from './down.ts'
+import { Down } from './downlink.ts'
 import type { Forwarding, MediaSettings, Report } from './orders.ts'
 import { Peer } from './peer.ts'
-import { Up } from './up.ts'
+import { Up } from './uplink.ts'
 
 const tickMilliseconds = 20
 /** Silence is sent every 400 ms. */

@@ -1,7 +1,7 @@
 /** The media process. It holds nothing that is not made anew when pages come again, so whatever goes wrong with it as a whole, it just ends. */
 import type { Forwarding, MediaSettings, Order, Report } from './orders.ts'
 import { withoutCandidates, withSturdySound } from './sdp.ts'
-import { Tape } from './tape.ts'
+import { Tape } from './recording.ts'
 
 // Not `exit`: that waits for the threads of the native library.
 const end = () => process.kill(process.pid, 'SIGKILL')

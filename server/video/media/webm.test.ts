@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads'
 import { BufferSource, EncodedPacketSink, Input, WEBM } from 'mediabunny'
 import { expect, onTestFinished, test } from 'vitest'
 import { framesOf, shapes } from '../../test/lightClient.ts'
-import { bytesOf, type Entry } from './tape.ts'
+import { bytesOf, type Entry } from './recording.ts'
 
 test('what came late is put in its place, and after a minute without sound or picture everything is still at its time', async () => {
   const [sound, large] = [framesOf(shapes[0], 1), framesOf(shapes[1], 2)]

@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { EncodedAudioPacketSource, EncodedPacket, EncodedVideoPacketSource, FilePathTarget, Output, WebMOutputFormat } from 'mediabunny'
 import { payloadOf, readVp8, unwrap } from './rtp.ts'
-import { readTape } from './tape.ts'
+import { readTape } from './recording.ts'
 
 export interface Written {
   seconds: number

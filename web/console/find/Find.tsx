@@ -1,21 +1,21 @@
 /** Ctrl-K: organisations, members, pages and what can be applied for by characters, pinyin or initials; gatherings by words of their title; cases by name and number. */
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
-import { listCases, numberInParts } from '#contract/cases'
-import { listProcedures } from '#contract/procedures'
-import { listGatherings } from '#contract/meetings'
-import { listMembers } from '#contract/members'
-import { searchOrganisations } from '#contract/organisations'
-import { listItems } from '#contract/services'
+import { listCases, numberInParts } from '#contract/core/cases'
+import { listProcedures } from '#contract/core/procedures'
+import { listGatherings } from '#contract/party-life/meetings'
+import { listMembers } from '#contract/directory/members'
+import { searchOrganisations } from '#contract/directory/organisations'
+import { listItems } from '#contract/public-services/services'
 
-import { isServed } from '../../shared/cases/useBegins.ts'
+import { isServed } from '../../shared/core/cases/useBegins.ts'
 import { dayOf, showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
-import { pathTo, pathToGathering, workPath } from '../frame/address.ts'
-import { areaOf, isWorkOf, kindPages, pathOf, workPages } from '../frame/areas.ts'
-import { useMay, usePages } from '../frame/may.ts'
+import { pathTo, pathToGathering, workPath } from '../ui/address.ts'
+import { areaOf, isWorkOf, kindPages, pathOf, workPages } from '../ui/areas.ts'
+import { useMay, usePages } from '../ui/permissions.ts'
 
 interface Goal {
   key: string

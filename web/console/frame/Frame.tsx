@@ -6,17 +6,17 @@ import { useSession } from '../../shared/session.tsx'
 import { Loading, TruthLine } from '../../shared/states.tsx'
 import { useNews } from '../../shared/useNews.ts'
 import { Find } from '../find/Find.tsx'
-import { OrganisationTree } from '../tree/OrganisationTree.tsx'
-import { pathTo } from './address.ts'
-import { pageAt } from './areas.ts'
+import { OrganisationTree } from '../directory/organisations/tree/OrganisationTree.tsx'
+import { pathTo } from '../ui/address.ts'
+import { pageAt } from '../ui/areas.ts'
 import { Head } from './Head.tsx'
-import { useMay, usePages } from './may.ts'
+import { useMay, usePages } from '../ui/permissions.ts'
 import { Own } from './Own.tsx'
 import { Rail } from './Rail.tsx'
 import { Selected } from './Selected.tsx'
 
-const Calls = lazy(async () => ({ default: (await import('../rooms/Calls.tsx')).Calls }))
-const RoomPage = lazy(async () => ({ default: (await import('../rooms/RoomPage.tsx')).RoomPage }))
+const Calls = lazy(async () => ({ default: (await import('../core/rooms/Calls.tsx')).Calls }))
+const RoomPage = lazy(async () => ({ default: (await import('../core/rooms/RoomPage.tsx')).RoomPage }))
 
 /** Is there room for the tree beside the page? As in narrow.css. */
 const isWide = () => matchMedia('(min-width: 720px)').matches

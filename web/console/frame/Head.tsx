@@ -1,14 +1,14 @@
 import { BellOutlined, DownOutlined, LogoutOutlined, FontSizeOutlined, MoonOutlined, SearchOutlined, SunOutlined } from '@ant-design/icons'
 import { Link, useLocation } from 'wouter'
-import { zones } from '#contract/identity'
-import { listNotifications } from '#contract/notifications'
-import { getOrganisation } from '#contract/organisations'
+import { zones } from '#contract/portal/identity'
+import { listNotifications } from '#contract/portal/notifications'
+import { getOrganisation } from '#contract/directory/organisations'
 import { setLanguage, useLanguage, useSay, useT } from '../../shared/i18n.ts'
-import { chooseElder, chooseTheme, useElder, useTheme } from '../../shared/looks.ts'
+import { chooseElder, chooseTheme, useElder, useTheme } from '../../shared/appearance.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
-import { forgetDrafts } from '../field/draft.ts'
-import { useMay } from './may.ts'
+import { forgetDrafts } from '../ui/field/draft.ts'
+import { useMay } from '../ui/permissions.ts'
 
 interface HeadProps {
   onFind: () => void

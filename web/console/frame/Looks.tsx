@@ -4,7 +4,7 @@ import enUS from 'antd/locale/en_US'
 import zhCN from 'antd/locale/zh_CN'
 import { type ReactNode, useMemo } from 'react'
 import { useLanguage } from '../../shared/i18n.ts'
-import { type Theme, useElder, useTheme } from '../../shared/looks.ts'
+import { type Theme, useElder, useTheme } from '../../shared/appearance.ts'
 import { dark, darkElder, light, lightElder } from '../../shared/tokens.ts'
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''

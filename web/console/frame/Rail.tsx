@@ -16,8 +16,8 @@ import {
 import type { ComponentType } from 'react'
 import { Link, useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
-import { type Area, areaOf, areas, pageAt, pathOf } from './areas.ts'
-import { usePages } from './may.ts'
+import { type Area, areaOf, areas, pageAt, pathOf } from '../ui/areas.ts'
+import { usePages } from '../ui/permissions.ts'
 
 export const icons: Record<Exclude<Area, 'me'>, ComponentType> = {
   today: HomeOutlined,

@@ -1,43 +1,43 @@
 /** The selected organisation: its trail and name, and the pages it has. */
 import { type ComponentType, lazy, Suspense } from 'react'
 import { Link, Route, Switch, useLocation } from 'wouter'
-import { getOrganisation } from '#contract/organisations'
+import { getOrganisation } from '#contract/directory/organisations'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { LocalRules } from '../../shared/localRules.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Loading } from '../../shared/states.tsx'
-import { ChangesPage } from '../changes/ChangesPage.tsx'
-import { DutiesPage } from '../duties/DutiesPage.tsx'
-import { GatheringPage } from '../gathering/GatheringPage.tsx'
-import { GatheringsPage } from '../gatherings/GatheringsPage.tsx'
-import { Mark } from '../list/Mark.tsx'
-import { MembersPage } from '../members/MembersPage.tsx'
-import type { Organisation } from '../organisation/organisation.ts'
-import { OrganisationPage } from '../organisation/OrganisationPage.tsx'
-import { StudyPage } from '../study/StudyPage.tsx'
-import { ReviewsPage } from '../reviews/ReviewsPage.tsx'
-import { YearPage } from '../year/YearPage.tsx'
-import { Answer } from './Answer.tsx'
-import { pathTo } from './address.ts'
-import { type Page, pageAt } from './areas.ts'
-import { usePages } from './may.ts'
-import { Missing } from './Missing.tsx'
-import { Tabs } from './Tabs.tsx'
+import { ChangesPage } from '../directory/organisations/changes/ChangesPage.tsx'
+import { DutiesPage } from '../party-life/duties/DutiesPage.tsx'
+import { GatheringPage } from '../party-life/meetings/gathering/GatheringPage.tsx'
+import { GatheringsPage } from '../party-life/meetings/gatherings/GatheringsPage.tsx'
+import { Mark } from '../ui/list/StatusBadge.tsx'
+import { MembersPage } from '../directory/members/MembersPage.tsx'
+import type { Organisation } from '../directory/organisations/organisation/organisation.ts'
+import { OrganisationPage } from '../directory/organisations/organisation/OrganisationPage.tsx'
+import { StudyPage } from '../party-life/study/StudyPage.tsx'
+import { ReviewsPage } from '../party-life/reviews/ReviewsPage.tsx'
+import { YearPage } from '../party-life/plans/YearPage.tsx'
+import { Answer } from '../ui/QueryBoundary.tsx'
+import { pathTo } from '../ui/address.ts'
+import { type Page, pageAt } from '../ui/areas.ts'
+import { usePages } from '../ui/permissions.ts'
+import { Missing } from '../ui/Missing.tsx'
+import { Tabs } from '../ui/Tabs.tsx'
 
 const shown: Partial<Record<Page, ComponentType<{ organisation: Organisation }>>> = {
   organisation: OrganisationPage,
   members: MembersPage,
-  admissions: lazy(async () => ({ default: (await import('../admission/AdmissionsPage.tsx')).AdmissionsPage })),
-  floating: lazy(async () => ({ default: (await import('../floating/FloatingPage.tsx')).FloatingPage })),
-  dues: lazy(async () => ({ default: (await import('../dues/DuesPage.tsx')).DuesPage })),
-  registers: lazy(async () => ({ default: (await import('../registers/Registers.tsx')).RegistersPage })),
-  national: lazy(async () => ({ default: (await import('../statistics/NationalPage.tsx')).NationalPage })),
-  statistics: lazy(async () => ({ default: (await import('../statistics/StatisticsPage.tsx')).StatisticsPage })),
-  transfers: lazy(async () => ({ default: (await import('../transfers/TransfersPage.tsx')).TransfersPage })),
+  admissions: lazy(async () => ({ default: (await import('../membership/admission/AdmissionsPage.tsx')).AdmissionsPage })),
+  floating: lazy(async () => ({ default: (await import('../party-life/floating/FloatingPage.tsx')).FloatingPage })),
+  dues: lazy(async () => ({ default: (await import('../membership/dues/DuesPage.tsx')).DuesPage })),
+  registers: lazy(async () => ({ default: (await import('../directory/registers/Registers.tsx')).RegistersPage })),
+  national: lazy(async () => ({ default: (await import('../membership/statistics/NationalPage.tsx')).NationalPage })),
+  statistics: lazy(async () => ({ default: (await import('../membership/statistics/StatisticsPage.tsx')).StatisticsPage })),
+  transfers: lazy(async () => ({ default: (await import('../membership/transfers/TransfersPage.tsx')).TransfersPage })),
   changes: ChangesPage,
-  rules: lazy(async () => ({ default: (await import('../rules/RulesPage.tsx')).RulesPage })),
+  rules: lazy(async () => ({ default: (await import('../directory/provisions/RulesPage.tsx')).RulesPage })),
   gatherings: GatheringsPage,
   year: YearPage,
   duties: DutiesPage,

@@ -2,7 +2,7 @@
 import { type ComponentType, lazy } from 'react'
 import type { Permission } from '#contract/roles'
 import { addWords, wordsOf } from '../../shared/i18n.ts'
-import { type Area, areaOf, areas, type Page, pages, type Place, places } from './areas.ts'
+import { type Area, areaOf, areas, type Page, pages, type Place, places } from '../ui/areas.ts'
 import { shown } from './Own.tsx'
 import { icons } from './Rail.tsx'
 

@@ -1,13 +1,13 @@
 /** Which organisations below need help: what has waited longest first, with the reason and what one can do. */
 import { Link } from 'wouter'
-import { listToHelp } from '#contract/duties'
+import { listToHelp } from '#contract/party-life/duties'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { lackInWords } from '../../shared/ruleName.ts'
-import { Ring } from '../duties/Ring.tsx'
-import { useToday } from '../field/today.ts'
-import { Answer } from '../frame/Answer.tsx'
-import { pathTo } from '../frame/address.ts'
+import { lackInWords } from '../../shared/party-life/duties/ruleName.ts'
+import { Ring } from '../party-life/duties/Ring.tsx'
+import { useToday } from '../ui/field/today.ts'
+import { Answer } from '../ui/QueryBoundary.tsx'
+import { pathTo } from '../ui/address.ts'
 
 const mostShown = 6
 

@@ -1,7 +1,7 @@
 /** The figures of the systems that this place has to do with. Each opens what it counted; of those that are 0 only 在办 is said. */
 import { Link } from 'wouter'
-import { caseMeasures, reportMeasures } from '#contract/measures'
-import { countCases } from '#contract/overview'
+import { caseMeasures, reportMeasures } from '#contract/portal/measures'
+import { countCases } from '#contract/portal/overview'
 import type { Words } from '#contract/vocabulary'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'

@@ -1,15 +1,15 @@
 /** What is planned in the next seven days, here and below. */
 import { Link } from 'wouter'
-import { gatheringStates, listGatherings } from '#contract/meetings'
+import { gatheringStates, listGatherings } from '#contract/party-life/meetings'
 import { addDays } from '#rules'
 import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { useToday } from '../field/today.ts'
-import { Answer } from '../frame/Answer.tsx'
-import { pathTo, pathToGathering } from '../frame/address.ts'
-import { stateTones } from '../gatherings/rows.ts'
-import { Mark } from '../list/Mark.tsx'
+import { useToday } from '../ui/field/today.ts'
+import { Answer } from '../ui/QueryBoundary.tsx'
+import { pathTo, pathToGathering } from '../ui/address.ts'
+import { stateTones } from '../party-life/meetings/gatherings/rows.ts'
+import { Mark } from '../ui/list/StatusBadge.tsx'
 
 const mostShown = 8
 

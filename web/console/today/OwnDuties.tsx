@@ -1,17 +1,17 @@
 /** What the own branch still lacks, most urgent first, each with the shortest way to it. */
-import { dutyName } from '../../shared/ruleName.ts'
+import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
 import { Link } from 'wouter'
-import { listDuties } from '#contract/duties'
-import { listGatherings } from '#contract/meetings'
+import { listDuties } from '#contract/party-life/duties'
+import { listGatherings } from '#contract/party-life/meetings'
 import { addDays } from '#rules'
 import { showDayOfMonth } from '../../shared/dates.ts'
-import { type Duty, isElection, isReview, urgent, wayOf } from '../../shared/duties.ts'
+import { type Duty, isElection, isReview, urgent, wayOf } from '../../shared/party-life/duties/duties.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { periodInYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
-import { useToday } from '../field/today.ts'
-import { Answer } from '../frame/Answer.tsx'
-import { pathTo, pathToGathering, workPath } from '../frame/address.ts'
+import { useToday } from '../ui/field/today.ts'
+import { Answer } from '../ui/QueryBoundary.tsx'
+import { pathTo, pathToGathering, workPath } from '../ui/address.ts'
 
 /** As on the phone: what was missed longer ago is history and stands with the duties. */
 const aheadDays = 60

@@ -1,9 +1,9 @@
 /** 述职评议: the office calls the secretaries, one writes on the phone, those who listen vote in secret, and each is told their own. */
 import { expect } from 'vitest'
-import { getAppraisal, putAppraisal, putComment } from '#contract/appraisals'
+import { getAppraisal, putAppraisal, putComment } from '#contract/appraisal/appraisals'
 import { voteOnSecretaries } from '../../../server/test/appraisal.ts'
 import { Person } from '../../../server/test/person.ts'
-import { inBothThemes } from '../faces.ts'
+import { inBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {

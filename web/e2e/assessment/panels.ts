@@ -1,12 +1,12 @@
 /** 专家组和日程: experts are invited, one declares kin on the phone, six panels are drawn, sixteen sessions are put into one day; then the desk on that day. */
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
-import { answerAsExpert, getDesk, getSchedulePaper, putSchedule } from '#contract/panels'
+import { answerAsExpert, getDesk, getSchedulePaper, putSchedule } from '#contract/appraisal/panels'
 import type { Role } from '#contract/roles'
 import { Scope, sql } from '#platform'
 import { bureauDay, inviteMembers, nextWorkingDay, type OfAssessment, readPanels } from '../../../server/test/panels.ts'
 import { Person } from '../../../server/test/person.ts'
-import { inBothThemes, keepPicture, looked } from '../faces.ts'
+import { inBothThemes, keepPicture, looked } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 /** Thirty sit, and the others can stand in. */

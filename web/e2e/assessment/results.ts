@@ -2,15 +2,15 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { listAssessed } from '#contract/assessments'
-import { getOwnResult, getOwnResultPaper, listResults } from '#contract/results'
+import { listAssessed } from '#contract/appraisal/assessments'
+import { getOwnResult, getOwnResultPaper, listResults } from '#contract/appraisal/results'
 import { sql } from '#platform'
 import { inPoints } from '#rules'
 import type { Person } from '../../../server/test/person.ts'
 import { recount } from '../../../server/test/recount.ts'
 import { acceptResult, decide, faultsOfArchive, tellAll } from '../../../server/test/results.ts'
 import { readZip } from '../../../server/test/zip.ts'
-import { inBothThemes } from '../faces.ts'
+import { inBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Of {

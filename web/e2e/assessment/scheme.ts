@@ -1,9 +1,9 @@
 /** The scheme: drafted from last year's, changed, simulated, commented on by a secretary on the phone, answered, published. */
 import { expect } from 'vitest'
-import { getScheme } from '#contract/schemes'
+import { getScheme } from '#contract/appraisal/schemes'
 import type { Person } from '../../../server/test/person.ts'
 import { commentOn, type Of } from '../../../server/test/scheme.ts'
-import { inBothThemes } from '../faces.ts'
+import { inBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {

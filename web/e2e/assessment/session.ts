@@ -1,10 +1,10 @@
 /** A session really held: video, agenda, evidence, an interruption, marks given without a line, and the calibration. */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { getOwnSession, getSeatedSession } from '#contract/sessions'
+import { getOwnSession, getSeatedSession } from '#contract/appraisal/sessions'
 import type { Person } from '../../../server/test/person.ts'
 import { type At, giveAllMarks } from '../../../server/test/session.ts'
-import { inBothThemes } from '../faces.ts'
+import { inBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {

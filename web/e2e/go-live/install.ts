@@ -46,7 +46,7 @@ export async function install(smsUrl: string) {
     PORT: '0',
     LOG_LEVEL: 'error',
   }
-  const { stdout } = await promisify(execFile)(process.execPath, ['start.mjs', 'server/setup.ts'], { cwd: root, env })
+  const { stdout } = await promisify(execFile)(process.execPath, ['start.mjs', 'server/cli/setup.ts'], { cwd: root, env })
   const server = spawn(process.execPath, ['server/main.ts'], { cwd: root, env, stdio: ['ignore', 'pipe', 'inherit'] })
   const closed = once(server, 'close')
   onTestFinished(async () => {

@@ -1,7 +1,7 @@
 /** The county's people, each on a device of their own. */
 import type { Browser, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { waitForBusyButtons } from '../faces.ts'
+import { waitForBusyButtons } from '../testSite.ts'
 
 export const password = 'a long password'
 

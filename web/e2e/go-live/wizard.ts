@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { checkCharacter } from '#rules'
 import { buildWorkbook } from '../../../server/test/importFile.ts'
-import { looked } from '../faces.ts'
+import { looked } from '../testSite.ts'
 import { type County, password, phones, press } from './people.ts'
 
 export const identityNumber = (birthday: string): string => `532530${birthday}991${checkCharacter(`532530${birthday}991`)}`

@@ -1,7 +1,7 @@
 /** 发展党员: an applicant of 隔界村 becomes a full member in 27 months. Application, talk, agenda and approval are done by hand, the steps between by HTTP. */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { getAdmissionFile, listAdmissions } from '#contract/admission'
+import { getAdmissionFile, listAdmissions } from '#contract/membership/admission'
 import { addDays, addMonths, dated } from '#rules'
 import {
   type Admitting,

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { getMyDues } from '#contract/dues'
+import { getMyDues } from '#contract/membership/dues'
 import { monthAfter } from '#rules'
 import { remit } from '../../../server/test/dues.ts'
 import type { Person } from '../../../server/test/person.ts'

@@ -2,12 +2,12 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { getElectionOutlook } from '#contract/elections'
-import { getOrganisation } from '#contract/organisations'
+import { getElectionOutlook } from '#contract/membership/elections'
+import { getOrganisation } from '#contract/directory/organisations'
 import { type Node, sql } from '#platform'
 import { type Electing, letTermRunOut, paperOf, viewOf } from '../../../server/test/election.ts'
 import { Person } from '../../../server/test/person.ts'
-import { looked } from '../faces.ts'
+import { looked } from '../testSite.ts'
 import type { Stage } from './stage.ts'
 
 interface Cast {

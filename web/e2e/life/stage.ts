@@ -6,13 +6,13 @@ import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import type { Role } from '#contract/roles'
-import { demoId, findNode } from '#organisations'
+import { demoId, findNode } from '#modules/directory/organisations'
 import { catchUp, type Context, type Node, setClock, sql, transact } from '#platform'
 import { dayOf } from '#rules'
 import { doWhole } from '../../../server/test/passTime.ts'
 import { readPdf } from '../../../server/test/pdf.ts'
 import { Person, type SignIn, signInAs } from '../../../server/test/person.ts'
-import { type Faces, type Look, openFaces } from '../faces.ts'
+import { type Faces, type Look, openFaces } from '../testSite.ts'
 
 const papers = fileURLToPath(new URL('../../../test-results/papers', import.meta.url))
 

@@ -1,8 +1,8 @@
 /** A member of the village has died: the recorder writes it down at his record, and the township approves it from 今天. */
-import { getCasePaper } from '#contract/casepapers'
-import { getCase, listCases } from '#contract/cases'
+import { getCasePaper } from '#contract/core/caseDocuments'
+import { getCase, listCases } from '#contract/core/cases'
 import { fill } from '../fill.ts'
-import { inBothThemes, looked } from '../faces.ts'
+import { inBothThemes, looked } from '../testSite.ts'
 import type { Stage } from './stage.ts'
 
 /** @returns the text of the approval */

@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { getFullRosterBook } from '#contract/national'
-import { workbook } from '#papers'
-import { agreed } from '../../../server/test/agreed.ts'
+import { getFullRosterBook } from '#contract/membership/national'
+import { workbook } from '#modules/portal/papers'
+import { agreed } from '../../../server/test/approvals.ts'
 import { balanceOf, cellsIn } from '../../../server/test/statistics.ts'
 import type { Stage } from './stage.ts'
 

@@ -1,12 +1,12 @@
 /** A chapter of the long story: a member of 隔界村 moves to 彝人古镇 in 楚雄, another prefecture. They ask on the phone, and each who is next finds it on 今天. */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { getMyMember } from '#contract/members'
-import { demoId } from '#organisations'
+import { getMyMember } from '#contract/directory/members'
+import { demoId } from '#modules/directory/organisations'
 import type { Node } from '#platform'
 import type { Person } from '../../../server/test/person.ts'
 import { confirmTransfer, paperOf } from '../../../server/test/transfer.ts'
-import { looked } from '../faces.ts'
+import { looked } from '../testSite.ts'
 import type { Stage } from './stage.ts'
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { addYears } from '#rules'
 import { doWhole } from '../../../server/test/passTime.ts'
-import { inBothThemes } from '../faces.ts'
+import { inBothThemes } from '../testSite.ts'
 import { type Answers, fill } from '../fill.ts'
 import type { Zones } from './stage.ts'
 

@@ -2,11 +2,11 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { getExchange, type Zone } from '#contract/exchange'
+import { getExchange, type Zone } from '#contract/core/exchange'
 import { sql } from '#platform'
 import { carry, enterAll } from '../../../server/test/exchange.ts'
 import { doWhole } from '../../../server/test/passTime.ts'
-import { inBothThemes } from '../faces.ts'
+import { inBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 import type { Zones } from './stage.ts'
 

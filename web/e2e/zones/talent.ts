@@ -1,12 +1,12 @@
 /** A talent applies outside, is judged inside, and is told outside. Between these functions a disc is carried. */
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { agencyId } from '#agencies'
+import { agencyId } from '#modules/directory/agencies'
 import type { Role } from '#contract/roles'
-import { demoId } from '#organisations'
+import { demoId } from '#modules/directory/organisations'
 import { deskOf } from '../../../server/test/offices.ts'
 import { checkTalent, reviewAll } from '../../../server/test/talent.ts'
-import { looked } from '../faces.ts'
+import { looked } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 import type { Zones } from './stage.ts'
 

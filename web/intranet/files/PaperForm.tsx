@@ -1,10 +1,10 @@
 /** Entering a paper in the catalogue, or correcting its line. */
 import { Button, Popconfirm } from 'antd'
-import { ages, type getArchive, paperClasses, putPaper, strikePaper } from '#contract/dossier'
+import { ages, type getArchive, paperClasses, putPaper, strikePaper } from '#contract/intranet/dossier'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
-import { partOf } from '#contract/personnel'
+import { partOf } from '#contract/intranet/personnel'
 import type { Answers } from '#procedures'
-import { useMay } from '../../console/frame/may.ts'
+import { useMay } from '../../console/ui/permissions.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 import { dotted, type Fact, FileForm, named, type OfFile, question, useFactForms } from './parts.tsx'

@@ -1,5 +1,5 @@
 /** Whatever is or was decided about civil servants, a kind at a time. */
-import { Work } from '../../console/cases/Work.tsx'
+import { Work } from '../../console/core/cases/Work.tsx'
 
 const kinds = ['grade-promotion', 'servant-registration', 'servant-probation', 'servant-change', 'servant-resignation', 'yearly-assessment']
 

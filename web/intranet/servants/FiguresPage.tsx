@@ -1,15 +1,15 @@
 /** 公务员统计 for any day. */
 import { Button } from 'antd'
-import { getServantFigures, getServantFiguresBook } from '#contract/servants'
-import { DayField } from '../../console/field/DayField.tsx'
-import { Refusal } from '../../console/field/Field.tsx'
-import { useToday } from '../../console/field/today.ts'
-import { Answer } from '../../console/frame/Answer.tsx'
-import { useFilters } from '../../console/list/filters.tsx'
+import { getServantFigures, getServantFiguresBook } from '#contract/intranet/servants'
+import { DayField } from '../../console/ui/field/DayField.tsx'
+import { Refusal } from '../../console/ui/field/Field.tsx'
+import { useToday } from '../../console/ui/field/today.ts'
+import { Answer } from '../../console/ui/QueryBoundary.tsx'
+import { useFilters } from '../../console/ui/list/filters.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { useFile } from '../../shared/takeAway.ts'
+import { useFile } from '../../shared/download.ts'
 import { useOffice } from './office.ts'
 
 const columns = ['all', 'women', 'minorities'] as const

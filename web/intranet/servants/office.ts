@@ -1,4 +1,4 @@
-import { listUnits } from '#contract/cadres'
+import { listUnits } from '#contract/intranet/cadres'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import './servants.css'

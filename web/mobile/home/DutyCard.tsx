@@ -1,12 +1,12 @@
 /** One duty in words, with the cheapest way to meet it; “why” opens the rule and its article. */
 import { useState } from 'react'
 import { Link } from 'wouter'
-import { dutyStates } from '#contract/duties'
-import { type Duty, isElection, isReview, wayOf } from '../../shared/duties.ts'
+import { dutyStates } from '#contract/party-life/duties'
+import { type Duty, isElection, isReview, wayOf } from '../../shared/party-life/duties/duties.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
-import { type GatheringRow, pathOf } from '../meeting/gathering.ts'
-import { showShortDay, today } from '../parts/days.ts'
-import { Why } from '../parts/Why.tsx'
+import { type GatheringRow, pathOf } from '../party-life/meetings/meeting/gathering.ts'
+import { showShortDay, today } from '../ui/days.ts'
+import { Why } from '../ui/Why.tsx'
 import { dutyWords } from './dutyWords.ts'
 
 /** @param gatherings those of the branch around now */

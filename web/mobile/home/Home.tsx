@@ -1,32 +1,32 @@
 /** Home: what I owe and what I am owed, most urgent first, each with the shortest way to do it. Nothing to do? It says so. */
 import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
-import { listDuties, listToRing } from '#contract/duties'
-import { listGatherings, listMyGatherings } from '#contract/meetings'
-import { listNotifications } from '#contract/notifications'
+import { listDuties, listToRing } from '#contract/party-life/duties'
+import { listGatherings, listMyGatherings } from '#contract/party-life/meetings'
+import { listNotifications } from '#contract/portal/notifications'
 import { roles } from '#contract/roles'
 import { type GatheringStep, isPossible } from '#contract/steps'
 import { isOver } from '#rules'
-import { mayBegin } from '../../shared/begin.ts'
+import { mayBegin } from '../../shared/party-life/meetings/begin.ts'
 import { dayOf, showMoment, showTime } from '../../shared/dates.ts'
-import { type Duty, urgent, wayOf } from '../../shared/duties.ts'
+import { type Duty, urgent, wayOf } from '../../shared/party-life/duties/duties.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
-import { useElder } from '../../shared/looks.ts'
+import { useElder } from '../../shared/appearance.ts'
 import { useSync } from '../../shared/offline/useSync.ts'
 import { useOperation } from '../../shared/query.ts'
 import { isChosen, type Post, useSession } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'
 import { useNews } from '../../shared/useNews.ts'
-import { type GatheringRow, isPresent, may, type MyGathering, pathOf } from '../meeting/gathering.ts'
-import { heldOf, presentAt } from '../me/held.ts'
-import { GatheringCard } from '../meetings/GatheringCard.tsx'
-import { addDays, hourNow, thisYear, today } from '../parts/days.ts'
-import { Icon } from '../parts/Icon.tsx'
+import { type GatheringRow, isPresent, may, type MyGathering, pathOf } from '../party-life/meetings/meeting/gathering.ts'
+import { heldOf, presentAt } from '../portal/identity/me/held.ts'
+import { GatheringCard } from '../party-life/meetings/GatheringCard.tsx'
+import { addDays, hourNow, thisYear, today } from '../ui/days.ts'
+import { Icon } from '../ui/Icon.tsx'
 
-import { Page } from '../parts/Page.tsx'
-import { ReadAloud } from '../parts/ReadAloud.tsx'
-import { workOf } from '../places.ts'
-import { StudyRow } from '../study/StudyRow.tsx'
+import { Page } from '../ui/Page.tsx'
+import { ReadAloud } from '../ui/ReadAloud.tsx'
+import { workOf } from '../routes.ts'
+import { StudyRow } from '../party-life/study/StudyRow.tsx'
 import { DutyCard } from './DutyCard.tsx'
 import { dutyWords } from './dutyWords.ts'
 import { greetingAt } from './greeting.ts'
@@ -35,11 +35,11 @@ import { SnapButton } from './SnapButton.tsx'
 import { TurnCard } from './TurnCard.tsx'
 import { type MyTurn, useMyTurns } from './turns.ts'
 
-const Behind = lazy(async () => ({ default: (await import('../work/Below.tsx')).Behind }))
+const Behind = lazy(async () => ({ default: (await import('../core/cases/work/Below.tsx')).Behind }))
 const Resident = lazy(async () => ({ default: (await import('./Resident.tsx')).Resident }))
-const NewsCard = lazy(async () => ({ default: (await import('../news/NewsCard.tsx')).NewsCard }))
+const NewsCard = lazy(async () => ({ default: (await import('../core/cases/news/NewsCard.tsx')).NewsCard }))
 
-const Away = lazy(async () => ({ default: (await import('../floating/HomeCard.tsx')).HomeCard }))
+const Away = lazy(async () => ({ default: (await import('../party-life/floating/HomeCard.tsx')).HomeCard }))
 
 /** Gatherings and duties are looked for this far ahead; what was missed longer ago is history and stands on the console. */
 const aheadDays = 60

@@ -1,12 +1,12 @@
 /** The first page of whoever is in no branch and no office: what they have asked for, and what people ask for most. */
-import { getMyAdmission } from '#contract/admission'
-import { listMyCases } from '#contract/cases'
-import { listProcedures } from '#contract/procedures'
+import { getMyAdmission } from '#contract/membership/admission'
+import { listMyCases } from '#contract/core/cases'
+import { listProcedures } from '#contract/core/procedures'
 import { showDay } from '../../shared/dates.ts'
 import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { dayIn } from '../parts/days.ts'
-import { Rows } from '../parts/Rows.tsx'
+import { dayIn } from '../ui/days.ts'
+import { Rows } from '../ui/Rows.tsx'
 
 const mostShown = 4
 

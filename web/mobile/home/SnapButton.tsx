@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
-import { Icon } from '../parts/Icon.tsx'
+import { Icon } from '../ui/Icon.tsx'
 
 export function SnapButton() {
   const t = useT()

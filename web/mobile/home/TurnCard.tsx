@@ -2,7 +2,7 @@
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
 import { TurnTitle } from '../../shared/TurnTitle.tsx'
-import { PlaceLink } from '../parts/PlaceLink.tsx'
+import { PlaceLink } from '../ui/PlaceLink.tsx'
 import type { MyTurn } from './turns.ts'
 
 export function TurnCard({ turn: { title, grave, late, note, act, href, postId, onPaper } }: { turn: MyTurn }) {

@@ -1,8 +1,8 @@
 /** What a duty says on the home page, for the eye and for the ear. */
-import { dutyName } from '../../shared/ruleName.ts'
-import { type Duty, isReview, type wayOf } from '../../shared/duties.ts'
+import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
+import { type Duty, isReview, type wayOf } from '../../shared/party-life/duties/duties.ts'
 import type { Language, useSay, useT } from '../../shared/i18n.ts'
-import { showShortDay } from '../parts/days.ts'
+import { showShortDay } from '../ui/days.ts'
 import { periodName } from '../../shared/period.ts'
 
 interface Speech {

@@ -1,11 +1,11 @@
 /** What waits for me, on my own phone: it alone knows that I voted on paper, and what I did on it that came back. */
 import { useSay, useT } from '../../shared/i18n.ts'
 import { useSync } from '../../shared/offline/useSync.ts'
-import { holdPlace } from '../../shared/place.ts'
-import { type Turn, useTurns } from '../../shared/turns.ts'
-import { useSealedWord } from '../parts/sealedWord.ts'
-import { aboutAct } from '../sync/aboutAct.ts'
-import { holdsWords, pageOf } from '../sync/kinds.ts'
+import { holdPlace } from '../../shared/focus.ts'
+import { type Turn, useTurns } from '../../shared/tasks.ts'
+import { useSealedWord } from '../ui/sealedWord.ts'
+import { aboutAct } from '../portal/sync/aboutAct.ts'
+import { holdsWords, pageOf } from '../portal/sync/kinds.ts'
 
 export interface MyTurn extends Turn {
   /** Says to this phone alone that I voted on paper: nobody else is to know who has voted how. */

@@ -1,4 +1,4 @@
-export { CarryOthers } from '../carry/CarryOthers.tsx'
-export { CarryOut } from '../carry/CarryOut.tsx'
-export { Door } from '../pass/Door.tsx'
-export { Pass } from '../pass/Pass.tsx'
+export { CarryOthers } from '../portal/sync/carry/CarryOthers.tsx'
+export { CarryOut } from '../portal/sync/carry/CarryOut.tsx'
+export { Door } from '../party-life/floating/pass/Door.tsx'
+export { Pass } from '../party-life/floating/pass/Pass.tsx'

@@ -1,6 +1,6 @@
-import '../../shared/reports/words.ts'
+import '../../shared/public-services/reports/translations.ts'
 
-export { Today } from '../reports/Mine.tsx'
-export { Near } from '../reports/Near.tsx'
-export { OnTheRoad } from '../reports/OnTheRoad.tsx'
-export { Snap } from '../reports/Snap.tsx'
+export { Today } from '../public-services/reports/Mine.tsx'
+export { Near } from '../public-services/reports/Near.tsx'
+export { OnTheRoad } from '../public-services/reports/OnTheRoad.tsx'
+export { Snap } from '../public-services/reports/Snap.tsx'

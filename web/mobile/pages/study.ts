@@ -1,4 +1,4 @@
-export { Ledger } from '../study/Ledger.tsx'
-export { PackPage } from '../study/PackPage.tsx'
-export { Questions } from '../study/Questions.tsx'
-export { Study } from '../study/Study.tsx'
+export { Ledger } from '../party-life/study/Ledger.tsx'
+export { PackPage } from '../party-life/study/PackPage.tsx'
+export { Questions } from '../party-life/study/Questions.tsx'
+export { Study } from '../party-life/study/Study.tsx'

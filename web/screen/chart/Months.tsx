@@ -1,6 +1,6 @@
 import { useCallback } from 'react'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import { useTheme } from '../../shared/looks.ts'
+import { useTheme } from '../../shared/appearance.ts'
 import { monthName } from '../gathering/month.ts'
 import type { Figure, Overview } from '../overview/figures.ts'
 import { drawBars, type Shown } from './bars.ts'

@@ -4,7 +4,7 @@ import { GridComponent, LegendComponent } from 'echarts/components'
 import { init, use } from 'echarts/core'
 import { SVGRenderer } from 'echarts/renderers'
 import type { Language } from '../../shared/i18n.ts'
-import type { Theme } from '../../shared/looks.ts'
+import type { Theme } from '../../shared/appearance.ts'
 import { themeOf } from './theme.ts'
 
 use([BarChart, GridComponent, LegendComponent, SVGRenderer])

@@ -1,6 +1,6 @@
 /** The look of the screen's charts, from the same tokens as everything else. */
 import { dark, light, type Colours } from '../../shared/tokens.ts'
-import type { Theme } from '../../shared/looks.ts'
+import type { Theme } from '../../shared/appearance.ts'
 
 const colours: Record<Theme, Colours> = { light, dark }
 

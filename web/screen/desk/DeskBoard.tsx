@@ -1,8 +1,8 @@
 /** The experts' desk on the wall of the command centre: that of the newest assessment. */
-import { listAssessments } from '#contract/assessments'
-import { getDesk } from '#contract/panels'
-import { Desk, deskMilliseconds } from '../../shared/panels/Desk.tsx'
-import { useT } from '../../shared/panels/words.ts'
+import { listAssessments } from '#contract/appraisal/assessments'
+import { getDesk } from '#contract/appraisal/panels'
+import { Desk, deskMilliseconds } from '../../shared/appraisal/assessments/panels/Desk.tsx'
+import { useT } from '../../shared/appraisal/assessments/panels/translations.ts'
 import { useOperation } from '../../shared/query.ts'
 import type { Post } from '../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../shared/states.tsx'

@@ -1,5 +1,5 @@
-import { getGathering } from '#contract/meetings'
-import { getOverview } from '#contract/overview'
+import { getGathering } from '#contract/party-life/meetings'
+import { getOverview } from '#contract/portal/overview'
 import { useOperation } from '../../shared/query.ts'
 import type { Post } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'

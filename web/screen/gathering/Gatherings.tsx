@@ -1,4 +1,4 @@
-import { gatheringStates, listGatherings, segmentKinds } from '#contract/meetings'
+import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
 import type { QueryIn } from '#contract/operation'
 import { dayOf } from '../../shared/dates.ts'
 import { useT } from '../../shared/i18n.ts'

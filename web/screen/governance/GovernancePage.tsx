@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { getGovernance } from '#contract/overview'
+import { getGovernance } from '#contract/portal/overview'
 import { useOperation } from '../../shared/query.ts'
 import type { Post } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'

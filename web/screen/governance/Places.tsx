@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import { useT } from '../../shared/i18n.ts'
-import type { Place } from '../../shared/map/places.ts'
+import type { Place } from '../../shared/directory/maps/places.ts'
 import { Empty } from '../../shared/states.tsx'
 import { mostTiles, TileMap } from '../overview/TileMap.tsx'
 import { Region } from '../Region.tsx'

@@ -1,8 +1,8 @@
 /** What a figure counted, as a wall may show it: of what kind each is and where it stands, without names, words or places. */
 import type { UseInfiniteQueryResult } from '@tanstack/react-query'
-import { listCases } from '#contract/cases'
-import { listReports } from '#contract/dispatch'
-import type { CaseMeasure, ReportMeasure } from '#contract/measures'
+import { listCases } from '#contract/core/cases'
+import { listReports } from '#contract/public-services/dispatch'
+import type { CaseMeasure, ReportMeasure } from '#contract/portal/measures'
 import type { Words } from '#contract/vocabulary'
 import { categoryOf } from '#procedures/reports'
 import type { Problem } from '../../shared/client.ts'

@@ -7,9 +7,9 @@ import {
   type ReportMeasure,
   reportMeasureNames,
   reportMeasures,
-} from '#contract/measures'
+} from '#contract/portal/measures'
 import type { ReturnsOf } from '#contract/operation'
-import type { getGovernance } from '#contract/overview'
+import type { getGovernance } from '#contract/portal/overview'
 import { count } from '../overview/figures.ts'
 
 export type Governance = ReturnsOf<typeof getGovernance>

@@ -1,9 +1,9 @@
 /** 哪里要帮一把: the few places below that have waited longest, each with the reason and what one can do. */
-import { listToHelp } from '#contract/duties'
+import { listToHelp } from '#contract/party-life/duties'
 import { useSay, useT } from '../../shared/i18n.ts'
 import { periodInYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
-import { dutyName } from '../../shared/ruleName.ts'
+import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
 import { Way } from '../steer/Way.tsx'
 
 const mostShown = 3

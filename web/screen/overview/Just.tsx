@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { z } from 'zod'
-import type { Happening as HappeningShape } from '#contract/overview'
+import type { Happening as HappeningShape } from '#contract/portal/overview'
 import { dayOf, showTime } from '../../shared/dates.ts'
 import { type Language, useLanguage, useSay, useT } from '../../shared/i18n.ts'
 import { Region } from '../Region.tsx'

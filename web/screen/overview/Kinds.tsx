@@ -1,4 +1,4 @@
-import { segmentKinds } from '#contract/meetings'
+import { segmentKinds } from '#contract/party-life/meetings'
 import { useT } from '../../shared/i18n.ts'
 import { count } from './figures.ts'
 import { Region } from '../Region.tsx'

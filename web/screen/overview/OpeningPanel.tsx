@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useRef, type ComponentType } from 'react'
-import { measures as defined } from '#contract/measures'
+import { measures as defined } from '#contract/portal/measures'
 import { dayOf, showDay, showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import type { MonthsProps } from '../chart/Months.tsx'

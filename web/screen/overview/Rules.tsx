@@ -1,5 +1,5 @@
-import { dutyName } from '../../shared/ruleName.ts'
-import { summariseDuties } from '#contract/duties'
+import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
+import { summariseDuties } from '#contract/party-life/duties'
 import { useT } from '../../shared/i18n.ts'
 import { periodInYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'

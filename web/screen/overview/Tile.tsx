@@ -2,7 +2,7 @@ import { useT } from '../../shared/i18n.ts'
 import { Way } from '../steer/Way.tsx'
 import { attendanceShare, count, dutyShare, percent, shadeOf } from './figures.ts'
 import type { Figure, Measures, Overview } from './figures.ts'
-import type { Place } from '../../shared/map/places.ts'
+import type { Place } from '../../shared/directory/maps/places.ts'
 
 interface TileProps {
   child: Overview['children'][number]

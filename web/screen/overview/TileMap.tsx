@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useT } from '../../shared/i18n.ts'
-import { mapColumns, mapRows, type Place, placeOf } from '../../shared/map/places.ts'
+import { mapColumns, mapRows, type Place, placeOf } from '../../shared/directory/maps/places.ts'
 
 /** More places than this are rows, not tiles. */
 export const mostTiles = 24

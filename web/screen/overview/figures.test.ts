@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type MeasureName, measureNames } from '#contract/measures'
+import { type MeasureName, measureNames } from '#contract/portal/measures'
 import { attendanceShare, dutyShare, movedChildren, percent, seriesOf, shadeOf } from './figures.ts'
 import type { Measures, Overview } from './figures.ts'
 

@@ -1,6 +1,6 @@
 /** The figures of the screen: how each is computed from the measures of an organisation, so that every number can say where it comes from. */
 import type { z } from 'zod'
-import type { Measures as MeasuresShape, Overview as OverviewShape } from '#contract/overview'
+import type { Measures as MeasuresShape, Overview as OverviewShape } from '#contract/portal/overview'
 
 export type Measures = z.output<typeof MeasuresShape>
 export type Overview = z.output<typeof OverviewShape>

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { listHappenings } from '#contract/overview'
+import { listHappenings } from '#contract/portal/overview'
 import { useOperation } from '../../shared/query.ts'
 import type { Happening } from './Just.tsx'
 

@@ -1,6 +1,6 @@
 /** What has just arrived, for the page that did it and waits a moment before it goes on with what is written down. */
 import type { Platform } from './exchange.ts'
-import { onSync, syncNow } from './known.ts'
+import { onSync, syncNow } from './syncState.ts'
 
 const patienceMilliseconds = 3000
 

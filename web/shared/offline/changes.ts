@@ -2,8 +2,8 @@
  * What an act changes of what this device keeps, for every kind of record but gatherings (predict.ts): named by the question that reads it, so that a
  * page shows what was done before the platform has heard of it. A new kind of record is one entry here.
  */
-import { getMyCase, listMyCases, moveMyCase, onItsWay, openMyCase } from '#contract/cases'
-import { getProcedure } from '#contract/procedures'
+import { getMyCase, listMyCases, moveMyCase, onItsWay, openMyCase } from '#contract/core/cases'
+import { getProcedure } from '#contract/core/procedures'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { peopleIn } from '#procedures'
 import { dayOf } from '../dates.ts'

@@ -1,16 +1,16 @@
 /**
  * Devices that work without each other: acts, cuts, repeats and reorderings in every interleaving. After all have met, all agree, each
  * act was done exactly once, and nothing that a device said it had written down is missing. The device is the product's own code over a
- * store in memory; the platform is a model of its receipts (the real one is tried in server/modules/sync/histories.test.ts).
+ * store in memory; the platform is a model of its receipts (the real one is tried in server/modules/portal/sync/histories.test.ts).
  */
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { putAttendance } from '#contract/attendance'
-import { getGathering, putGathering } from '#contract/meetings'
-import { type Fields, type Mark, merge, mergeMarks, same, type Seen } from '#contract/merge'
-import { documents, keyOf, shortKey } from '#contract/sync'
-import { actFor, Sights } from './act.ts'
+import { putAttendance } from '#contract/party-life/attendance'
+import { getGathering, putGathering } from '#contract/party-life/meetings'
+import { type Fields, type Mark, merge, mergeMarks, same, type Seen } from '#contract/portal/merge'
+import { documents, keyOf, shortKey } from '#contract/portal/sync'
+import { actFor, Sights } from './command.ts'
 import { Shelf } from './answer.ts'
 import {
   Away,

@@ -3,9 +3,9 @@
  * store and any network: both are given, and whatever is cut off at whatever place is simply done again.
  */
 import type { z } from 'zod'
-import { readNotification } from '#contract/notifications'
+import { readNotification } from '#contract/portal/notifications'
 import type { ReturnsOf } from '#contract/operation'
-import { type Act, type getShelf, keyOf, type putAct, type Receipt, shortKey } from '#contract/sync'
+import { type Act, type getShelf, keyOf, type putAct, type Receipt, shortKey } from '#contract/portal/sync'
 
 /** An act that was written down on this device and is not yet known to have arrived. */
 export type Waiting = z.output<typeof Act> & { id: string }

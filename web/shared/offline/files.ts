@@ -1,10 +1,10 @@
 /** Files that were kept on this device travel right before the act whose answers hold them. */
-import { putFile } from '#contract/files'
+import { putFile } from '#contract/portal/files'
 import { type Answers, filesIn } from '#procedures'
 import { call, Problem } from '../client.ts'
 import { Away, type Waiting } from './exchange.ts'
-import { passes } from './reach.ts'
-import type { SealedStore } from './sealed.ts'
+import { passes } from './transport.ts'
+import type { SealedStore } from './encryptedStore.ts'
 
 /** One that is refused stays here, and the act is refused for it at its question. @throws Away */
 export async function sendFiles(store: SealedStore, { body }: Waiting): Promise<void> {

@@ -2,24 +2,24 @@
  * Working without a network. Stands in for the platform where it is not reached: answers what pages ask from what is kept on this
  * device, and writes down what is done. Everything written down is sent by itself, once, whichever tab does it.
  */
-import { putAttendance } from '#contract/attendance'
-import { openCase } from '#contract/cases'
-import { getGathering } from '#contract/meetings'
+import { putAttendance } from '#contract/party-life/attendance'
+import { openCase } from '#contract/core/cases'
+import { getGathering } from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
-import { putRecord } from '#contract/record'
+import { putRecord } from '#contract/party-life/record'
 import { type AnyInput, type Heard, onHeard, onSignedOut, postInUse, Problem, standInFor } from '../client.ts'
 import { keep, kept as remembered } from '../device.ts'
 import { currentLanguage, word } from '../i18n.ts'
-import { actFor, answerOf, isDoneAgain, Sights } from './act.ts'
+import { actFor, answerOf, isDoneAgain, Sights } from './command.ts'
 import { Shelf } from './answer.ts'
 import { arrivalOf, hasArrived } from './arrivals.ts'
 import { offsetOf } from './clock.ts'
 import { closeDrafts, countDrafts, openDrafts } from './drafts.ts'
 import { Away, type Entry, pull, send, type Told, type Waiting } from './exchange.ts'
-import { nothing, say, syncNow } from './known.ts'
+import { nothing, say, syncNow } from './syncState.ts'
 import { bringRules, type Whole } from './predict.ts'
-import { platform } from './reach.ts'
-import { SealedStore } from './sealed.ts'
+import { platform } from './transport.ts'
+import { SealedStore } from './encryptedStore.ts'
 
 /** What was done shows at once; what others did is fetched when nothing more is being done. */
 const quietMilliseconds = 2500
@@ -190,7 +190,7 @@ async function measure(): Promise<void> {
 /** What would be refused is said now, while it can be put right, and not written down. @throws Problem */
 async function judge(operation: Operation, { params = {}, body }: AnyInput): Promise<void> {
   // The rules come with the first form that is sent; where they cannot be fetched the platform says it later.
-  const rules = await soon(import('./amiss.ts'))
+  const rules = await soon(import('./validate.ts'))
   const { offsetMs, reached } = syncNow()
   // In range the platform knows better who is there.
   const whole = reached ? undefined : sights.of(params['gatheringId'] ?? '', undefined)

@@ -5,8 +5,8 @@
  */
 import { describe, expect, test } from 'vitest'
 import { operations } from '#contract'
-import { Gathering } from '#contract/meetings'
-import { documents } from '#contract/sync'
+import { Gathering } from '#contract/party-life/meetings'
+import { documents } from '#contract/portal/sync'
 import type { Waiting } from './exchange.ts'
 import { bringRules, isAbout, predict, type Whole } from './predict.ts'
 

@@ -3,16 +3,16 @@
  * shows what was done and not what was last fetched.
  */
 import type { z } from 'zod'
-import * as meetings from '#contract/meetings'
-import * as recording from '#contract/record'
-import * as attendance from '#contract/attendance'
-import { type Fields, type Mark, merge, mergeMarks, type Seen } from '#contract/merge'
+import * as meetings from '#contract/party-life/meetings'
+import * as recording from '#contract/party-life/record'
+import * as attendance from '#contract/party-life/attendance'
+import { type Fields, type Mark, merge, mergeMarks, type Seen } from '#contract/portal/merge'
 import type { BodyIn } from '#contract/operation'
 import { type Asker, gatheringMay, isPossible } from '#contract/steps'
-import { documents } from '#contract/sync'
+import { documents } from '#contract/portal/sync'
 import { isAhead } from '#rules'
 import type { Waiting } from './exchange.ts'
-import { planIn, recordIn } from './filled.ts'
+import { planIn, recordIn } from './defaults.ts'
 
 export type Whole = z.output<typeof meetings.Gathering>
 type Row = Whole['roster'][number]

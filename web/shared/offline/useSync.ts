@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useSyncExternalStore } from 'react'
 import { useSession } from '../session.tsx'
-import { onSync, type Sync, syncNow } from './known.ts'
+import { onSync, type Sync, syncNow } from './syncState.ts'
 import { enter } from './offline.ts'
 
 export const useSync = (): Sync => useSyncExternalStore(onSync, syncNow)

@@ -1,6 +1,6 @@
 /** Who is there and how they voted, while acts still wait, judged as the platform will do it. With the rules, which are many words: fetched when they are needed. */
 import type { z } from 'zod'
-import type { Gathering } from '#contract/meetings'
+import type { Gathering } from '#contract/party-life/meetings'
 import { decidersAt, headsOf, judgeVote, liveVerdicts } from '#rules'
 
 type Whole = z.output<typeof Gathering>

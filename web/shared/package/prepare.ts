@@ -2,9 +2,9 @@
  * While there is a network: a signing key is made for this session and registered, the platform's keys are kept, and packages carried for
  * others are delivered. So that on the day without a network everything is there.
  */
-import { getPackageKeys, putDeviceKey, putPackage } from '#contract/packages'
+import { getPackageKeys, putDeviceKey, putPackage } from '#contract/portal/packages'
 import { call, Problem } from '../client.ts'
-import { passes } from '../offline/reach.ts'
+import { passes } from '../offline/transport.ts'
 import { type Carried, findKey, keepCarried, keepKey, listCarried, type OwnKey } from './store.ts'
 
 async function ownKey(sessionId: string): Promise<OwnKey> {

@@ -6,7 +6,7 @@
 import { compactDecrypt, CompactSign, compactVerify, exportJWK, generateKeyPair, type JWK } from 'jose'
 import { inflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { packageType, receiptType } from '#contract/packages'
+import { packageType, receiptType } from '#contract/portal/packages'
 import { cut, Series } from './frames.ts'
 import { packageIdOf, readReceipt, seal } from './seal.ts'
 

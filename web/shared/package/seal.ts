@@ -1,11 +1,18 @@
 /**
  * Sealing on the phone, without a network: signed by the device, so that the platform knows whose it is, and encrypted to the platform,
- * so that whoever carries it reads nothing. Standard JOSE throughout; what it holds is said in contract/packages.ts.
+ * so that whoever carries it reads nothing. Standard JOSE throughout; what it holds is said in contract/portal/packages.ts.
  */
 import './rawDeflate.ts'
 import { CompactEncrypt, CompactSign, compactVerify, decodeProtectedHeader, importJWK, type JWK } from 'jose'
 import type { z } from 'zod'
-import { type PackageContent, packageType, type PackedFile, packedFileType, type ReceiptContent, receiptType } from '#contract/packages'
+import {
+  type PackageContent,
+  packageType,
+  type PackedFile,
+  packedFileType,
+  type ReceiptContent,
+  receiptType,
+} from '#contract/portal/packages'
 
 /** The signing key of this device; the private part cannot be taken out of the browser. */
 export interface DeviceKey {

@@ -4,7 +4,7 @@
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { z } from 'zod'
-import type { getPackageKeys } from '#contract/packages'
+import type { getPackageKeys } from '#contract/portal/packages'
 
 export interface OwnKey {
   sessionId: string

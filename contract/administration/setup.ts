@@ -1,0 +1,199 @@
+/** Set-up 初始化: the wizard, the display name and logo, and the go-live checklist. */
+import { z } from 'zod'
+import { Phone } from '../portal/identity.ts'
+import { topAdministrators } from './installation.ts'
+import { operation } from '../operation.ts'
+import { organisationKinds, sectors } from '../directory/organisations.ts'
+import { vocabulary, type Words } from '../vocabulary.ts'
+import { AreaCode, Day, Done, Id, idParams, line, Sentence } from '../schemas.ts'
+
+/** Kinds that may be at the top: a county, prefecture or province committee, or the committee of a sector. */
+export const topKinds = ['LOCAL_COMMITTEE', 'WORK_COMMITTEE', 'GRASSROOTS_COMMITTEE'] as const
+export const administratorRoles = ['ORG_DEPARTMENT', 'SECURITY_ADMIN', 'AUDITOR', 'SYSTEM_ADMIN'] as const
+export const maxLogoBytes = 2_097_152
+
+const DisplayName = line(16)
+
+export const getSetupOptions = operation({
+  id: 'setup.getSetupOptions',
+  method: 'GET',
+  path: '/setup',
+  summary: { zh: '核对初始化链接，列出可选的行政区划', en: 'Check the set-up link and list the areas to choose from' },
+  access: { secret: true },
+  /** Every province, prefecture and county, superiors first. */
+  returns: z.object({
+    areas: z.array(z.object({ code: AreaCode, name: z.string(), shortName: z.string(), parentCode: AreaCode.nullable() })),
+  }),
+  fails: ['SETUP_LINK_INVALID'],
+})
+
+export const initialise = operation({
+  id: 'setup.initialise',
+  method: 'PUT',
+  path: '/setup',
+  summary: { zh: '初始化：建立最上级党组织和管理员', en: 'Set up: create the top organisation and its administrators' },
+  access: { secret: true },
+  body: z.strictObject({
+    organisation: z.strictObject({
+      nameFull: line(80),
+      shortName: line(40),
+      kind: z.enum(organisationKinds).extract(topKinds),
+      sector: z.enum(sectors).default('GOV'),
+      /** The served area: a province, prefecture or county. It cannot be changed later. */
+      areaCode: AreaCode,
+    }),
+    /** Duties apply from this day. */
+    goLiveOn: Day,
+    displayName: DisplayName,
+    /** At least one ORG_DEPARTMENT and one SECURITY_ADMIN, each with a number of their own. */
+    administrators: z
+      .array(
+        z.strictObject({
+          role: z.enum(administratorRoles),
+          name: line(40),
+          phone: Phone,
+          password: z.string().min(10, '密码至少 10 位 / at least 10 characters').max(200),
+        }),
+      )
+      .min(2)
+      .max(6),
+  }),
+  returns: z.object({ organisationId: Id }),
+  fails: ['SETUP_LINK_INVALID'],
+})
+
+export const Branding = z.object({
+  /** Null: the product's own name. */
+  displayName: z.string().nullable(),
+  /** Changes with the picture; null: the product's own icon. */
+  logoVersion: z.string().nullable(),
+  /** No organisation exists yet, so nobody can sign in. */
+  needsSetup: z.boolean(),
+})
+
+export const getBranding = operation({
+  id: 'setup.getBranding',
+  method: 'GET',
+  path: '/branding',
+  summary: { zh: '平台名称和标志', en: 'The display name and logo' },
+  access: { public: true },
+  returns: Branding,
+})
+
+export const getLogo = operation({
+  id: 'setup.getLogo',
+  method: 'GET',
+  path: '/branding/logo',
+  summary: { zh: '平台标志（PNG，192 × 192）', en: 'The logo (PNG, 192 × 192)' },
+  access: { public: true },
+  query: z.strictObject({ version: z.string().max(40).optional() }),
+  returns: z.unknown(),
+  fails: ['NOT_FOUND'],
+})
+
+export const getManifest = operation({
+  id: 'setup.getManifest',
+  method: 'GET',
+  path: '/branding/manifest',
+  summary: { zh: '带平台名称和标志的应用清单', en: 'The web app manifest with the display name and logo' },
+  access: { public: true },
+  query: z.strictObject({ app: z.enum(['mobile', 'console']).default('mobile') }),
+  returns: z.unknown(),
+})
+
+export const putDisplayName = operation({
+  id: 'setup.putDisplayName',
+  method: 'PUT',
+  path: '/organisations/:organisationId/display-name',
+  summary: { zh: '修改平台名称', en: 'Change the display name' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  body: z.strictObject({ displayName: DisplayName }),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+export const putLogo = operation({
+  id: 'setup.putLogo',
+  method: 'PUT',
+  path: '/organisations/:organisationId/logo',
+  summary: { zh: '上传平台标志（PNG、JPG 或 WebP）', en: 'Upload the logo (PNG, JPG or WebP)' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  bodyType: 'bytes',
+  bodyLimit: maxLogoBytes,
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE', 'FILE_NOT_READABLE'],
+})
+
+export const removeLogo = operation({
+  id: 'setup.removeLogo',
+  method: 'DELETE',
+  path: '/organisations/:organisationId/logo',
+  summary: { zh: '恢复默认标志', en: 'Go back to the default logo' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+export const checklistItems = vocabulary({
+  administrators: { zh: '管理员', en: 'Administrators' },
+  sms: { zh: '短信', en: 'SMS' },
+  organisations: { zh: '党组织', en: 'Organisations' },
+  members: { zh: '党员名册', en: 'Members' },
+  posts: { zh: '岗位', en: 'Posts' },
+  agencies: { zh: '办事机构', en: 'Agencies' },
+  catalogue: { zh: '事项目录', en: 'Service catalogue' },
+  holidays: { zh: '节假日', en: 'Holidays' },
+  rules: { zh: '规则默认值', en: 'Rule defaults' },
+})
+
+export const checklistStates = vocabulary({
+  DONE: { zh: '已完成', en: 'Done' },
+  ADVISED: { zh: '待完善', en: 'Incomplete' },
+  MISSING: { zh: '待办理', en: 'To do' },
+})
+
+export const ChecklistItem = z.object({
+  key: z.enum(checklistItems),
+  /** MISSING: the main work cannot start without it. ADVISED: it can, with the gap that `detail` names. */
+  state: z.enum(checklistStates),
+  detail: Sentence,
+})
+export type ChecklistItem = z.output<typeof ChecklistItem>
+
+export const getChecklist = operation({
+  id: 'setup.getChecklist',
+  method: 'GET',
+  path: '/organisations/:organisationId/setup',
+  summary: { zh: '上线检查：还缺什么', en: 'The go-live checklist: what is still missing' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  returns: z.object({
+    organisation: z.object({ nameFull: z.string(), shortName: z.string(), areaName: z.string() }),
+    administrators: z.array(z.object({ name: z.string(), role: z.enum(administratorRoles) })),
+    items: z.array(ChecklistItem),
+    /** False while the top administrators still have the task of finishing the wizard. */
+    finished: z.boolean(),
+  }),
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+export const finishSetup = operation({
+  id: 'setup.finishSetup',
+  method: 'PUT',
+  path: '/organisations/:organisationId/setup/finished',
+  summary: { zh: '完成初始化', en: 'Finish the set-up' },
+  access: topAdministrators,
+  params: idParams('organisationId'),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+/** Names of this feature's events and audited reads, as the audit log shows them. */
+export const auditNames: Record<string, Words> = {
+  'setup.installation.initialised': { zh: '初始化平台', en: 'Set up the installation' },
+  'setup.installation.finished': { zh: '完成初始化', en: 'Finish the set-up' },
+  'setup.branding.changed': { zh: '修改平台名称或标志', en: 'Change the display name or logo' },
+}

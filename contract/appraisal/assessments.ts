@@ -1,0 +1,148 @@
+/** 年终考核: what the parts of an assessment share. Points, weights and marks are whole hundredths: 87.5 is 8750. */
+import { z } from 'zod'
+import { operation } from '../operation.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { Id, idParams, line, Sentence, text, Version } from '../schemas.ts'
+
+export const assessmentStates = vocabulary({
+  DRAFT: { zh: '起草中', en: 'A draft' },
+  CONSULTING: { zh: '征求意见', en: 'Open for comments' },
+  PUBLISHED: { zh: '已发布', en: 'Published' },
+  BEGUN: { zh: '考核中', en: 'Under way' },
+  CLOSED: { zh: '已结束', en: 'Closed' },
+})
+
+export const sessionStates = vocabulary({
+  WAITING: { zh: '未开始', en: 'Not begun' },
+  HOLDING: { zh: '进行中', en: 'Being held' },
+  INTERRUPTED: { zh: '已中断', en: 'Interrupted' },
+  SCORING: { zh: '等待评分', en: 'Waiting for scores' },
+  CALIBRATING: { zh: '合议中', en: 'In calibration' },
+  SETTLED: { zh: '评分已定', en: 'Scores are settled' },
+})
+
+export const indicatorKinds = vocabulary({
+  GROUP: { zh: '类别', en: 'Heading' },
+  RECORDS: { zh: '按记录计分', en: 'From records' },
+  RUBRIC: { zh: '专家评分', en: 'Marked by the panel' },
+  DEDUCTION: { zh: '扣分项', en: 'Deduction' },
+  BONUS: { zh: '加分项', en: 'Bonus' },
+  VETO: { zh: '一票否决', en: 'Veto' },
+})
+
+export const bands = vocabulary({
+  GOOD: { zh: '好', en: 'Good' },
+  FAIRLY_GOOD: { zh: '较好', en: 'Fairly good' },
+  AVERAGE: { zh: '一般', en: 'Average' },
+  POOR: { zh: '差', en: 'Poor' },
+})
+
+const upToHundred = '分值在 0 到 100 之间，最多两位小数 / between 0 and 100, with two decimals at most'
+export const Points = z.int(upToHundred).min(0, upToHundred).max(10_000, upToHundred)
+export const IndicatorCode = z
+  .string()
+  .regex(/^[A-Z\d][A-Z\d.-]{0,11}$/, '编号用大写字母、数字、点和短横，如 1.2 / capitals, digits, dots and hyphens, such as 1.2')
+
+export const Indicator = z.strictObject({
+  code: IndicatorCode,
+  /** The `GROUP` it stands under. */
+  parent: IndicatorCode.nullable(),
+  name: line(60),
+  kind: z.enum(indicatorKinds),
+  /** Of a deduction or a bonus: its cap. A heading and a veto weigh nothing. */
+  weight: Points,
+  /** CEL over the unit's records. A deduction, bonus or veto without one is found by the assessing organisation, with a reason. */
+  formula: z.string().max(500, '公式最多 500 个字符 / a formula has 500 characters at most').optional(),
+  /** Of a `RUBRIC`: what earns a mark from `from` upwards. */
+  rubric: z
+    .array(z.strictObject({ from: Points, words: line(200) }))
+    .max(8)
+    .optional(),
+  /** Of a `VETO`: the best band that is left. */
+  atMost: z.enum(bands).optional(),
+  /** What is looked at. */
+  about: text(300).optional(),
+})
+
+export const Scheme = z.strictObject({
+  /** In the order in which they are shown, each heading before what stands under it. */
+  indicators: z.array(Indicator).max(80),
+  /** The least total of each band. */
+  bands: z.strictObject({ GOOD: Points, FAIRLY_GOOD: Points, AVERAGE: Points }),
+  caps: z.strictObject({ deductions: Points, bonus: Points }),
+})
+
+/** As `reckon` in rules/appraisal/scoring.ts gives it. */
+export const Reckoning = z.object({
+  lines: z.array(z.object({ code: z.string(), points: z.int().nullable(), sentence: Sentence })),
+  counted: z.object({ weight: z.int(), points: z.int() }),
+  base: z.int().nullable(),
+  deductions: z.int(),
+  bonus: z.int(),
+  total: z.int().nullable(),
+  vetoes: z.array(z.string()),
+  band: z.enum(bands).nullable(),
+  isWhole: z.boolean(),
+  sentence: Sentence,
+})
+
+export const Assessment = z.object({
+  id: Id,
+  /** Who assesses. */
+  organisationId: Id,
+  organisationName: z.string(),
+  /** Whose records count. */
+  year: z.int(),
+  title: z.string(),
+  state: z.enum(assessmentStates),
+  scheme: Scheme,
+  version: Version,
+})
+
+const own = ['own'] as const
+
+/** The office that assesses, at its own organisation. */
+export const assessing = {
+  path: '/organisations/:organisationId/assessments/:assessmentId',
+  params: idParams('organisationId', 'assessmentId'),
+  access: { may: 'run:assessment', within: 'organisationId', expect: { ORG_DEPARTMENT: own, COMMITTEE_ADMIN: own } },
+} as const
+
+/** An expert, at the organisation that assesses; of a session only who has a seat in it. */
+export const scoring = {
+  path: '/organisations/:organisationId/sessions/:sessionId',
+  params: idParams('organisationId', 'sessionId'),
+  access: { may: 'score:assessment', within: 'organisationId', expect: { EXPERT: own } },
+} as const
+
+/** The unit that is assessed, at its own organisation. */
+export const assessed = {
+  path: '/organisations/:organisationId/assessed/:sessionId',
+  params: idParams('organisationId', 'sessionId'),
+  access: {
+    may: 'answer:assessment',
+    within: 'organisationId',
+    afterEnd: true,
+    expect: { ORG_DEPARTMENT: own, COMMITTEE_ADMIN: own, BRANCH_SECRETARY: own, RECORDER: own },
+  },
+} as const
+
+export const listAssessments = operation({
+  id: 'assessments.listAssessments',
+  method: 'GET',
+  path: '/organisations/:organisationId/assessments',
+  summary: { zh: '本级组织的考核，新的在前', en: 'The assessments this organisation holds, the newest first' },
+  access: assessing.access,
+  params: idParams('organisationId'),
+  returns: z.object({ items: z.array(Assessment) }),
+})
+
+export const listAssessed = operation({
+  id: 'assessments.listAssessed',
+  method: 'GET',
+  path: '/organisations/:organisationId/assessed',
+  summary: { zh: '上级对本组织的考核，新的在前', en: 'The assessments of this organisation by those above it, the newest first' },
+  access: assessed.access,
+  params: idParams('organisationId'),
+  returns: z.object({ items: z.array(Assessment.extend({ sessionId: Id, sessionState: z.enum(sessionStates) })) }),
+})

@@ -1,0 +1,109 @@
+/** 办事机构: who answers for a matter in a place, from the village station up to the province (domain.md §4.1). */
+import { z } from 'zod'
+import { areaLevels } from './areas.ts'
+import { operation } from '../operation.ts'
+import { agencyKinds } from '../roles.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { Done, Id, idParams, line } from '../schemas.ts'
+
+/** Fields of government that residents have to do with. `ANY`: whatever nobody else answers for. Source: domain.md §4.1, 国发〔2022〕5号. */
+export const matters = vocabulary({
+  ANY: { zh: '其他事、不清楚找谁', en: 'Anything else, or not sure' },
+  CIVIL_AFFAIRS: { zh: '低保、救助、养老、婚姻', en: 'Allowances, relief, old age, marriage' },
+  DISABILITY: { zh: '残疾人事务', en: 'People with disabilities' },
+  LABOUR: { zh: '就业、社保', en: 'Work and social insurance' },
+  HEALTH_INSURANCE: { zh: '医保', en: 'Health insurance' },
+  HEALTH: { zh: '看病、生育', en: 'Health and birth' },
+  EDUCATION: { zh: '上学', en: 'School' },
+  HOUSING: { zh: '住房、建房', en: 'Housing and building' },
+  AGRICULTURE: { zh: '种养、农业补贴', en: 'Farming and its subsidies' },
+  LAND: { zh: '土地、林权、不动产', en: 'Land, forest, real estate' },
+  POLICE: { zh: '户口、身份证', en: 'Household register, identity card' },
+  JUSTICE: { zh: '法律援助、调解', en: 'Legal aid, mediation' },
+  VETERANS: { zh: '退役军人', en: 'Veterans' },
+  MARKET: { zh: '开店、执照、食品', en: 'Shops, licences, food' },
+  EMERGENCY: { zh: '灾害、事故、安全生产', en: 'Disasters, accidents, safety at work' },
+  FINANCE: { zh: '惠民补贴发放', en: 'Payment of subsidies' },
+  URBAN: { zh: '市容环卫、违建、占道', en: 'Clean streets, illegal building, stalls' },
+  TRANSPORT: { zh: '公路、公交', en: 'Highways and buses' },
+  WATER: { zh: '河道、供水', en: 'Rivers and water supply' },
+  ENVIRONMENT: { zh: '污染、排放', en: 'Pollution' },
+  DISCIPLINE: { zh: '反映干部违纪违法', en: 'Complaints about officials' },
+})
+
+/** Twelve digits, as in contract/directory/areas.ts. */
+const AreaCode = z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits')
+
+export const Agency = z.object({
+  id: Id,
+  /** What it says of itself stands in the register of stations. */
+  name: z.string(),
+  address: z.string(),
+  phone: z.string(),
+  /** 周一至周五 9:00–17:00, 街天照常. */
+  hours: z.string(),
+  kind: z.enum(agencyKinds),
+  level: z.enum(areaLevels),
+  areaCode: z.string(),
+  areaName: z.string(),
+  /** What it answers for in its place. */
+  matters: z.array(z.enum(matters)),
+})
+
+const WithOthers = Agency.extend({
+  departments: z.array(Agency),
+  /** Of a township's centre: those of its villages. */
+  stations: z.array(Agency),
+  /** Other places that it serves, since theirs was closed. */
+  alsoFor: z.array(z.object({ code: z.string(), name: z.string() })),
+})
+
+export const listAnswering = operation({
+  id: 'agencies.listAnswering',
+  method: 'GET',
+  path: '/agencies',
+  summary: { zh: '一件事在一个地方找谁办：从最近的到省里', en: 'Who answers for a matter in a place, the nearest first' },
+  access: { public: true },
+  query: z.strictObject({ area: AreaCode, matter: z.enum(matters).default('ANY') }),
+  returns: z.object({ items: z.array(Agency) }),
+})
+
+export const getAgency = operation({
+  id: 'agencies.getAgency',
+  method: 'GET',
+  path: '/agencies/:agencyId',
+  summary: { zh: '一个办事机构和它下面的部门', en: 'One agency, and the departments of its place' },
+  access: { public: true },
+  params: idParams('agencyId'),
+  returns: WithOthers,
+  fails: ['NOT_FOUND'],
+})
+
+const heads = { AGENCY_HEAD: ['own', 'child'] } as const
+
+export const putCharge = operation({
+  id: 'agencies.putCharge',
+  method: 'PUT',
+  path: '/agencies/:agencyId/charges/:matter',
+  summary: { zh: '规定本地一类事由哪个部门办', en: 'Say which department answers for a matter here' },
+  access: { may: 'change:agency', within: 'agencyId', expect: heads },
+  params: idParams('agencyId').extend({ matter: z.enum(matters) }),
+  /** An agency of the same place. */
+  body: z.strictObject({ answeredBy: Id }),
+  returns: WithOthers,
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+/** From today on, and for good. Its successor gets its matters, cases, mandates and registers; bookings are called off; its posts and keys end. */
+export const closeAgency = operation({
+  id: 'agencies.closeAgency',
+  method: 'PUT',
+  path: '/agencies/:agencyId/closing',
+  summary: { zh: '撤销一个办事机构，由另一个接办（双人办理）', en: 'Close an agency and name its successor; two people' },
+  access: { may: 'change:agency', within: 'agencyId', afterEnd: true, expect: heads },
+  params: idParams('agencyId'),
+  /** `successorId`: the agency above it, or one of its own kind below that. `source`: the document that says so. */
+  body: z.strictObject({ successorId: Id, source: line(120) }),
+  returns: Done,
+  fails: ['ASK_SUPERIOR', 'KIND_NOT_APPLICABLE', 'ENDED', 'AGREEMENT_NEEDED'],
+})

@@ -1,0 +1,88 @@
+/** 地图: grids, sites and official base maps of an area. Spots are degrees east and north, as in GeoJSON. */
+import { z } from 'zod'
+import { operation } from '../operation.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { Done, Id, idParams } from '../schemas.ts'
+
+/** A box around the province, in degrees. */
+export const province = { west: 97, east: 107, south: 20.5, north: 30 }
+export const tileZooms = { least: 5, most: 18 }
+export const baseKinds = vocabulary({ BOUNDARIES: { zh: '官方边界', en: 'Official boundaries' }, TILES: { zh: '天地图', en: 'Tianditu' } })
+export const mostFileBytes = 4_000_000
+
+const Spot = z.tuple([z.number(), z.number()]).readonly()
+const Outline = z.array(Spot).readonly()
+const ofArea = z.strictObject({ code: z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits') })
+const Index = z.coerce.number().int().min(0)
+
+export const getMap = operation({
+  id: 'maps.getMap',
+  method: 'GET',
+  path: '/maps/:code',
+  summary: { zh: '一个地方的网格、场所和官方边界', en: 'Grids, sites and official boundaries of an area' },
+  access: { public: true },
+  params: ofArea,
+  returns: z.object({
+    grids: z.array(z.object({ id: Id, name: z.string(), outline: Outline })),
+    /** Entries of registers that have a spot. */
+    sites: z.array(z.object({ id: Id, name: z.string(), spot: Spot })),
+    /** `own`: known to lie in this area, not around it. */
+    boundaries: z.array(z.object({ name: z.string(), rings: z.array(Outline), own: z.boolean() })),
+    /** Those that hold here, each with the area for which it was loaded and its 审图号. */
+    bases: z.array(z.object({ kind: z.enum(baseKinds), areaCode: z.string(), approval: z.string() })),
+  }),
+  fails: ['NOT_FOUND'],
+})
+
+export const getTile = operation({
+  id: 'maps.getTile',
+  method: 'GET',
+  path: '/maps/:code/tile',
+  summary: { zh: '一块天地图底图，由服务器代取', en: 'One tile of Tianditu, fetched by the server' },
+  access: { public: true },
+  params: ofArea,
+  query: z.strictObject({ layer: z.enum(['ground', 'names']), z: Index.min(tileZooms.least).max(tileZooms.most), x: Index, y: Index }),
+  returns: z.unknown(),
+  fails: ['NOT_FOUND'],
+})
+
+const heads = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
+
+export const putBase = operation({
+  id: 'maps.putBase',
+  method: 'PUT',
+  path: '/agencies/:agencyId/base-map',
+  summary: {
+    zh: '为本地载入官方边界或天地图，写明审图号',
+    en: 'Load official boundaries or Tianditu for this area, with the approval number',
+  },
+  access: heads,
+  bodyLimit: 2 * mostFileBytes,
+  params: idParams('agencyId'),
+  body: z.strictObject({
+    kind: z.enum(baseKinds),
+    /** The text of a GeoJSON file, or the address of the tiles with its key. */
+    source: z.string().max(mostFileBytes),
+    approval: z
+      .string()
+      .trim()
+      .regex(
+        /^[\u4e00-\u9fff]{0,6}G?S[\u4e00-\u9fff]? ?[(（〔]\d{4}[)）〕] ?\d{1,6} ?号$/,
+        '请照原样填写审图号，如 云S(2026)001号 / give the approval number as it is printed, such as 云S(2026)001号',
+      ),
+  }),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE'],
+})
+
+export const removeBase = operation({
+  id: 'maps.removeBase',
+  method: 'DELETE',
+  path: '/agencies/:agencyId/base-map',
+  summary: { zh: '撤下本地的一种底图', en: 'Remove a base map of this area' },
+  access: heads,
+  params: idParams('agencyId'),
+  query: z.strictObject({ kind: z.enum(baseKinds) }),
+  returns: Done,
+  fails: ['KIND_NOT_APPLICABLE'],
+})

@@ -1,0 +1,315 @@
+/** Members: the 16 national items, four independent status axes, one home branch at any instant (domain.md §1.3). */
+import { z } from 'zod'
+import { operation } from '../operation.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { Day, Id, idParams, line, page, PageQuery, text, Version } from '../schemas.ts'
+
+/** Source: GB/T 2261.1. */
+export const genders = vocabulary({
+  '0': { zh: '未知', en: 'Unknown' },
+  '1': { zh: '男', en: 'Male' },
+  '2': { zh: '女', en: 'Female' },
+  '9': { zh: '未说明', en: 'Not stated' },
+})
+export const stages = vocabulary({
+  APPLICANT: { zh: '入党申请人', en: 'Applicant' },
+  ACTIVIST: { zh: '入党积极分子', en: 'Activist' },
+  DEVELOPMENT_TARGET: { zh: '发展对象', en: 'Development target' },
+  PROBATIONARY: { zh: '预备党员', en: 'Probationary member' },
+  FULL: { zh: '正式党员', en: 'Full member' },
+  FORMER: { zh: '已不在册', en: 'Former member' },
+})
+export const memberships = vocabulary({
+  NONE: { zh: '未取得', en: 'None' },
+  NORMAL: { zh: '正常', en: 'Normal' },
+  SUSPENDED: { zh: '停止党籍', en: 'Suspended' },
+  TERMINATED: { zh: '终止', en: 'Terminated' },
+})
+export const contacts = vocabulary({
+  IN_CONTACT: { zh: '正常联系', en: 'In contact' },
+  LOST_CONTACT: { zh: '失去联系', en: 'Lost contact' },
+})
+export const mobilities = vocabulary({
+  RESIDENT: { zh: '在本地', en: 'At home' },
+  FLOW_OUT: { zh: '流出', en: 'Working away' },
+  FLOW_IN_GUEST: { zh: '流入', en: 'Guest from elsewhere' },
+  ABROAD: { zh: '出国（境）', en: 'Abroad' },
+})
+
+/** 党员变动: what can happen to a member. Why somebody was expelled, and that they were, is the discipline's and stays outside: it is an `OTHER_END`. */
+export const memberChanges = vocabulary({
+  REGISTERED: { zh: '登记入册', en: 'Entered on the roster' },
+  ADMITTED: { zh: '发展入党', en: 'Admitted' },
+  MADE_FULL: { zh: '转为正式党员', en: 'Became a full member' },
+  MOVED_IN: { zh: '转入', en: 'Moved in' },
+  MOVED_OUT: { zh: '转出', en: 'Moved out' },
+  SUSPENDED: { zh: '停止党籍', en: 'Suspended' },
+  RESTORED: { zh: '恢复党籍', en: 'Restored' },
+  DIED: { zh: '去世', en: 'Died' },
+  RESIGNED: { zh: '退党', en: 'Resigned' },
+  REMOVED: { zh: '除名', en: 'Removed' },
+  OTHER_END: { zh: '其他原因出党', en: 'Ended otherwise' },
+  DISQUALIFIED: { zh: '取消预备党员资格', en: 'Probation cancelled' },
+  CORRECTED_IN: { zh: '更正增加', en: 'Added by correction' },
+  CORRECTED_OUT: { zh: '更正减少', en: 'Taken out by correction' },
+  CORRECTED: { zh: '更正', en: 'Corrected' },
+  LOST_CONTACT: { zh: '失去联系', en: 'Lost contact' },
+  FOUND: { zh: '恢复联系', en: 'In contact again' },
+  ABROAD: { zh: '出国（境）', en: 'Went abroad' },
+  BACK: { zh: '回国', en: 'Came back' },
+})
+
+/** The dates of a member of which a roster may give only the month. */
+export const memberDates = ['bornOn', 'joinedOn', 'fullMemberOn', 'branchSince', 'lostContactSince'] as const
+export type MemberDate = (typeof memberDates)[number]
+
+/** What a list shows: never an identity number, a phone only masked. */
+export const MemberRow = z.object({
+  id: Id,
+  county: z.string(),
+  organisationId: Id,
+  organisationName: z.string(),
+  groupId: Id.nullable(),
+  name: z.string(),
+  gender: z.enum(genders),
+  stage: z.enum(stages),
+  membership: z.enum(memberships),
+  contact: z.enum(contacts),
+  mobility: z.enum(mobilities),
+  joinedOn: Day.nullable(),
+  /** Those of this object's dates of which only the month is known; they hold the first day of it. Absent when there are none. */
+  monthOnlyDates: z.array(z.enum(memberDates)).optional(),
+  phoneMasked: z.string(),
+  seats: z.array(z.string()),
+  /** Counts in the denominator of a vote today (rights table, domain.md §1.3.3). */
+  counts: z.boolean(),
+})
+
+/** How a member gets into the platform: has an account, gets one by signing in with the number on record, or cannot, and why. */
+export const signIns = vocabulary({
+  OPEN: { zh: '已经开通', en: 'Has an account' },
+  READY: { zh: '还没有登录过：请本人用这个手机号登录', en: 'Has not signed in yet: does so with this number' },
+  NO_NUMBER: { zh: '还不能登录：请填上本人的手机号', en: 'Cannot sign in yet: enter their mobile number' },
+  NUMBER_SHARED: {
+    zh: '还不能登录：别人在用这个手机号登录，请填本人的号码',
+    en: 'Cannot sign in yet: somebody else signs in with this number; enter their own',
+  },
+})
+
+export const Member = MemberRow.extend({
+  ethnicity: z.string(),
+  bornOn: Day,
+  education: z.string(),
+  fullMemberOn: Day.nullable(),
+  /** 进入当前党支部日期; null for somebody who belongs to none any more. */
+  branchSince: Day.nullable(),
+  work: z.string(),
+  landline: z.string(),
+  address: z.string(),
+  lostContactSince: Day.nullable(),
+  flowDestination: z.string(),
+  rightsSuspendedUntil: Day.nullable(),
+  identityMasked: z.string(),
+  /** What has happened to them in this county, the oldest first. */
+  changes: z.array(z.object({ on: Day, kind: z.enum(memberChanges), paper: z.string() })),
+  /** Null for somebody who is no member. */
+  signIn: z.enum(signIns).nullable(),
+  version: Version,
+})
+
+/** The 16 national items as they are written down; the state axes hold three of them. */
+export const MemberInput = z.strictObject({
+  name: line(60),
+  gender: z.enum(genders),
+  identityNumber: z.string().trim().max(18),
+  ethnicity: z.string().regex(/^\d{2}$/, '民族代码是 2 位数字（GB/T 3304） / a two-digit GB/T 3304 code'),
+  bornOn: Day,
+  education: z.string().regex(/^\d{2}$/, '学历代码是 2 位数字（GB/T 4658） / a two-digit GB/T 4658 code'),
+  stage: z.enum(stages),
+  joinedOn: Day.nullable(),
+  fullMemberOn: Day.nullable(),
+  /** 进入当前党支部日期; null: today for somebody new, otherwise as it is. */
+  branchSince: Day.nullable().default(null),
+  /** Dates, given as the first of a month, of which only the month is known. Left out, a date that stays the same keeps its precision. */
+  monthOnlyDates: z.array(z.enum(memberDates)).max(memberDates.length).optional(),
+  work: text(80),
+  phone: z
+    .string()
+    .regex(/^1\d{10}$/, '请输入 11 位手机号 / an 11-digit mobile number')
+    .nullable(),
+  /** Somebody else in reach has left the same number, and that is right: a family shares a telephone. */
+  sharesPhone: z.boolean().optional(),
+  landline: text(20).default(''),
+  address: text(120),
+  membership: z.enum(memberships),
+  contact: z.enum(contacts),
+  lostContactSince: Day.nullable().default(null),
+  mobility: z.enum(mobilities),
+  flowDestination: text(80).default(''),
+  groupId: Id.nullable().default(null),
+  /** Why what is on record of their standing is wrong, where the form says otherwise. */
+  reason: text(200).optional(),
+  /** The version last seen; absent when the record is new. */
+  version: Version.optional(),
+})
+
+/** How somebody stands: the four axes and their days. Once on record these change by a paper, or by a correction with its reason. */
+export const standingItems = ['stage', 'membership', 'joinedOn', 'fullMemberOn', 'contact', 'lostContactSince', 'mobility'] as const
+
+const branchReaders = {
+  PERSONNEL_OFFICER: ['own', 'child'],
+  PERSONNEL_HEAD: ['own', 'child'],
+  ORG_DEPARTMENT: ['own', 'child'],
+  COMMITTEE_ADMIN: ['own', 'child'],
+  BRANCH_SECRETARY: ['own', 'child'],
+  RECORDER: ['own', 'child'],
+} as const
+
+export const listMembers = operation({
+  id: 'members.listMembers',
+  method: 'GET',
+  path: '/organisations/:organisationId/members',
+  summary: { zh: '党组织及其下级的党员', en: 'Members of an organisation and those below it' },
+  access: { may: 'read:member', within: 'organisationId', expect: branchReaders },
+  params: idParams('organisationId'),
+  query: PageQuery.extend({
+    q: text(40).default(''),
+    /** `MEMBER`: full and probationary. */
+    stage: z.enum([...stages, 'MEMBER']).optional(),
+    membership: z.enum(memberships).optional(),
+    mobility: z.enum(mobilities).optional(),
+    sort: z.enum(['name', 'joinedOn']).default('name'),
+    asOf: Day.optional(),
+  }),
+  /** With `more`, more were found than are counted: the figures are of the first ones. */
+  returns: page(MemberRow).extend({ total: z.int(), full: z.int(), counts: z.int(), more: z.boolean() }),
+})
+
+export const getMember = operation({
+  id: 'members.getMember',
+  method: 'GET',
+  path: '/organisations/:organisationId/members/:memberId',
+  summary: { zh: '一名党员', en: 'One member' },
+  access: { may: 'read:member', within: 'organisationId', expect: branchReaders },
+  params: idParams('organisationId', 'memberId'),
+  returns: Member,
+  fails: ['NOT_FOUND'],
+})
+
+export const putMember = operation({
+  id: 'members.putMember',
+  method: 'PUT',
+  path: '/organisations/:organisationId/members/:memberId',
+  summary: { zh: '登记或更新党员信息', en: 'Register or update a member' },
+  access: {
+    may: 'write:member',
+    within: 'organisationId',
+    expect: { COMMITTEE_ADMIN: ['own', 'child'], BRANCH_SECRETARY: ['own', 'child'] },
+  },
+  params: idParams('organisationId', 'memberId'),
+  body: MemberInput,
+  returns: Member,
+  fails: [
+    'NOT_FOUND',
+    'KIND_NOT_APPLICABLE',
+    'STALE_VERSION',
+    'IDENTITY_NUMBER_INVALID',
+    'IDENTITY_NUMBER_TAKEN',
+    'DATES_DISAGREE',
+    'ID_TAKEN',
+    'PHONE_SHARED',
+    'AGREEMENT_NEEDED',
+  ],
+})
+
+export const putStanding = operation({
+  id: 'members.putStanding',
+  method: 'PUT',
+  path: '/organisations/:organisationId/members/:memberId/standing',
+  summary: {
+    zh: '更正录错的党籍和状态（写明原因，上级同意后生效）',
+    en: 'Correct how a member stands, with a reason, once the superior agrees',
+  },
+  access: putMember.access,
+  params: idParams('organisationId', 'memberId'),
+  /** What is left out stays as it is. */
+  body: MemberInput.pick({ stage: true, membership: true, joinedOn: true, fullMemberOn: true, contact: true, mobility: true })
+    .partial()
+    .extend({ lostContactSince: Day.nullable().optional(), reason: line(200) }),
+  returns: Member,
+  fails: ['NOT_FOUND', 'DATES_DISAGREE', 'ASK_SUPERIOR', 'AGREEMENT_NEEDED'],
+})
+
+export const transferMember = operation({
+  id: 'members.transferMember',
+  method: 'PUT',
+  path: '/organisations/:organisationId/members/:memberId/branch',
+  summary: { zh: '转接组织关系：由两个支部共同的上级办理', en: 'Transfer a member to another branch, by the superior of both' },
+  access: {
+    may: 'change:organisation',
+    within: 'organisationId',
+    expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] },
+  },
+  params: idParams('organisationId', 'memberId'),
+  /** `since`: the first day in the new branch. */
+  body: z.strictObject({ branchId: Id, since: Day }),
+  returns: Member,
+  fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'DATES_DISAGREE', 'ENDED', 'WRONG_STATE'],
+})
+
+export const revealIdentity = operation({
+  id: 'members.revealIdentity',
+  method: 'POST',
+  path: '/organisations/:organisationId/members/:memberId/identity',
+  summary: { zh: '查看完整身份证号和手机号（写明用途，留痕）', en: 'Reveal identity and phone number, with a purpose, on record' },
+  access: {
+    may: 'reveal:member',
+    within: 'organisationId',
+    purpose: true,
+    afterEnd: true,
+    expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'], BRANCH_SECRETARY: ['own', 'child'] },
+  },
+  params: idParams('organisationId', 'memberId'),
+  returns: z.object({ identityNumber: z.string(), phone: z.string().nullable() }),
+  fails: ['NOT_FOUND', 'PURPOSE_NEEDED', 'TOO_MANY_ATTEMPTS'],
+})
+
+/** For whoever rings somebody: the number and nothing else. */
+export const revealPhone = operation({
+  ...revealIdentity,
+  id: 'members.revealPhone',
+  path: '/organisations/:organisationId/members/:memberId/phone',
+  summary: { zh: '查看完整手机号（写明用途，留痕）', en: 'Reveal the phone number, with a purpose, on record' },
+  returns: z.object({ phone: z.string().nullable() }),
+})
+
+export const findMember = operation({
+  id: 'members.findMember',
+  method: 'POST',
+  path: '/members/find',
+  summary: { zh: '按完整身份证号或手机号精确查找', en: 'Find a member by exact identity or phone number' },
+  access: {
+    may: 'read:member',
+    within: 'post',
+    expect: {
+      PERSONNEL_OFFICER: ['own'],
+      PERSONNEL_HEAD: ['own'],
+      ORG_DEPARTMENT: ['own'],
+      COMMITTEE_ADMIN: ['own'],
+      BRANCH_SECRETARY: ['own'],
+      RECORDER: ['own'],
+    },
+  },
+  body: z.strictObject({ identityNumber: z.string().trim().length(18).optional(), phone: z.string().trim().length(11).optional() }),
+  returns: z.object({ items: z.array(MemberRow) }),
+  fails: ['IDENTITY_NUMBER_INVALID', 'TOO_MANY_ATTEMPTS'],
+})
+
+export const getMyMember = operation({
+  id: 'members.getMyMember',
+  method: 'GET',
+  path: '/me/member',
+  summary: { zh: '我的党员信息', en: 'My own member record' },
+  access: { self: true },
+  returns: Member.nullable(),
+})

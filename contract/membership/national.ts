@@ -1,0 +1,181 @@
+/** The roster in the form of the national member system: out as Excel, in from Excel, and compared with it (domain.md §1.3.1, REQ-08). */
+import { z } from 'zod'
+import { listMembers, putMember, revealIdentity } from '../directory/members.ts'
+import { operation } from '../operation.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { Day, Done, Id, idParams, page, PageQuery, Sentence } from '../schemas.ts'
+
+/** The 16 national items in their order; three of them take two columns. */
+export const nationalItems = vocabulary({
+  name: { zh: '姓名', en: 'Name' },
+  gender: { zh: '性别', en: 'Sex' },
+  identityNumber: { zh: '公民身份号码', en: 'Identity number' },
+  ethnicity: { zh: '民族', en: 'Ethnicity' },
+  bornOn: { zh: '出生日期', en: 'Born on' },
+  education: { zh: '学历', en: 'Education' },
+  stage: { zh: '人员类别', en: 'Stage' },
+  branch: { zh: '所在党支部', en: 'Branch' },
+  joinedOn: { zh: '加入党组织日期', en: 'Joined on' },
+  fullMemberOn: { zh: '转为正式党员日期', en: 'Full member since' },
+  work: { zh: '工作岗位', en: 'Work' },
+  phone: { zh: '手机号码', en: 'Mobile number' },
+  landline: { zh: '固定电话', en: 'Landline' },
+  address: { zh: '家庭住址', en: 'Address' },
+  membership: { zh: '党籍状态', en: 'Membership' },
+  isLost: { zh: '是否为失联党员', en: 'Lost contact' },
+  lostContactSince: { zh: '失去联系日期', en: 'Contact lost on' },
+  isAway: { zh: '是否为流动党员', en: 'Working away' },
+  flowDestination: { zh: '外出流向', en: 'Gone to' },
+})
+export type NationalItem = (typeof nationalItems)[number]
+
+/** What a sheet may change in a record. Everything else changes by a paper: what somebody is, who they are and where they belong. */
+export const plainItems = ['name', 'gender', 'ethnicity', 'bornOn', 'education', 'work', 'phone', 'landline', 'address'] as const
+
+/** Rows of a sheet that is compared, and of one part of a sheet that is written down. */
+export const mostNationalRows = { compared: 5000, written: 200 }
+
+/** `cells`: as they stand, in the order of `items`, parted by tabs: a request holds 50,000 values at most. */
+const Row = z.strictObject({ line: z.int().min(1), cells: z.string().max(5000) })
+
+/** `items`: those for which the sheet has a column. */
+const sheetOf = (most: number) =>
+  z.strictObject({ items: z.array(z.enum(nationalItems)).max(nationalItems.length), rows: z.array(Row).min(1).max(most) })
+
+const params = idParams('organisationId')
+const national = '/organisations/:organisationId/national-roster'
+
+/** Answers with a workbook, in which identity and mobile numbers are masked. */
+export const getRosterBook = operation({
+  id: 'statistics.getRosterBook',
+  method: 'GET',
+  path: '/organisations/:organisationId/roster-book',
+  summary: { zh: '导出党员名册（Excel，号码不完整）', en: 'Export the roster as Excel, numbers masked' },
+  access: listMembers.access,
+  params,
+  returns: z.unknown(),
+  fails: ['TOO_MANY_RECORDS', 'AGREEMENT_NEEDED', 'BUSY'],
+})
+
+/** Always needs a second person, and each member sees that their numbers were taken. */
+export const getFullRosterBook = operation({
+  ...getRosterBook,
+  id: 'statistics.getFullRosterBook',
+  path: '/organisations/:organisationId/roster-book/full',
+  summary: { zh: '导出带完整身份证号和手机号的党员名册', en: 'Export the roster with full identity and mobile numbers' },
+  access: revealIdentity.access,
+  fails: ['TOO_MANY_RECORDS', 'PURPOSE_NEEDED', 'AGREEMENT_NEEDED', 'BUSY'],
+})
+
+export const putRosterSheet = operation({
+  id: 'statistics.putRosterSheet',
+  method: 'PUT',
+  path: '/organisations/:organisationId/roster-sheet',
+  summary: {
+    zh: '按表格登记党员；先试一遍，看每行会怎样',
+    en: 'Register members from a sheet; tried first, it says what each row would do',
+  },
+  access: putMember.access,
+  params,
+  /** `trial`: nothing is written down. */
+  body: sheetOf(mostNationalRows.written).extend({ trial: z.boolean() }),
+  returns: z.object({
+    /** One for each row, which is written whole or not at all. `kept`: it differs only in what no sheet changes. */
+    verdicts: z.array(z.object({ verdict: z.enum(['added', 'changed', 'same', 'kept', 'wrong']), why: Sentence.nullable() })),
+  }),
+  fails: ['TOO_MANY_RECORDS'],
+})
+
+export const putNationalRoster = operation({
+  id: 'statistics.putNationalRoster',
+  method: 'PUT',
+  path: national,
+  summary: { zh: '上传全国系统的名册用来核对，代替上一份', en: 'Upload the national roster for comparison, in place of the last' },
+  access: putMember.access,
+  bodyLimit: 4 * 1024 * 1024,
+  params,
+  body: sheetOf(mostNationalRows.compared),
+  returns: Done,
+  fails: ['TOO_MANY_RECORDS'],
+})
+
+/** Stores nothing. Send its `items` and `rows` to `putNationalRoster`. */
+export const readNationalRoster = operation({
+  id: 'imports.readNationalRoster',
+  method: 'POST',
+  path: `${national}/file`,
+  summary: { zh: '读取全国系统名册文件（.xlsx、.xls 或 CSV）', en: 'Read a file of the national roster (.xlsx, .xls or CSV)' },
+  access: putMember.access,
+  bodyType: 'bytes',
+  bodyLimit: 4 * 1024 * 1024,
+  params,
+  /** `notices` name the sheets, columns and rows that were not read. */
+  returns: z.object({
+    items: z.array(z.enum(nationalItems)),
+    rows: z.array(z.object(Row.shape)),
+    notices: z.array(Sentence),
+  }),
+  fails: ['TOO_LARGE'],
+})
+
+export const dropNationalRoster = operation({
+  id: 'statistics.dropNationalRoster',
+  method: 'DELETE',
+  path: national,
+  summary: { zh: '删除上传的全国系统名册', en: 'Delete the uploaded national roster' },
+  access: putMember.access,
+  params,
+  returns: Done,
+})
+
+export const differenceKinds = vocabulary({
+  DIFFERS: { zh: '两边不一致', en: 'Differs' },
+  ONLY_HERE: { zh: '只在本平台', en: 'Only here' },
+  ONLY_THERE: { zh: '只在全国系统', en: 'Only in the national system' },
+})
+
+export const listDifferences = operation({
+  id: 'statistics.listDifferences',
+  method: 'GET',
+  path: `${national}/differences`,
+  summary: { zh: '现在的名册和上传的全国系统名册有什么不同', en: 'How the roster as it is now differs from the uploaded national one' },
+  access: listMembers.access,
+  params,
+  query: PageQuery.extend({ kind: z.enum(differenceKinds).optional() }),
+  returns: page(
+    z.object({
+      key: z.string(),
+      kind: z.enum(differenceKinds),
+      memberId: Id.nullable(),
+      name: z.string(),
+      identityMasked: z.string(),
+      organisationId: Id,
+      organisationName: z.string(),
+      /** Its row in the sheet. */
+      line: z.int().nullable(),
+      /** What to know or to do. */
+      note: Sentence.nullable(),
+      /** Numbers are masked. `canTake`: by `takeItem`. */
+      fields: z.array(z.object({ item: z.enum(nationalItems), here: Sentence, there: Sentence, canTake: z.boolean() })),
+    }),
+  ).extend({
+    /** The oldest upload that is compared; null when there is none. */
+    uploaded: z.object({ on: Day, byName: z.string() }).nullable(),
+    same: z.int(),
+    counts: z.record(z.enum(differenceKinds), z.int()),
+  }),
+  fails: ['TOO_MANY_RECORDS', 'TOO_MANY_ATTEMPTS'],
+})
+
+export const takeItem = operation({
+  id: 'statistics.takeItem',
+  method: 'PUT',
+  path: `${national}/members/:memberId`,
+  summary: { zh: '按全国系统的名册更正一项', en: 'Take one item over from the national roster' },
+  access: putMember.access,
+  params: idParams('organisationId', 'memberId'),
+  /** `there`: as it was shown, in Chinese. */
+  body: z.strictObject({ item: z.enum(plainItems), there: z.string().max(500) }),
+  returns: Done,
+  fails: ['NOT_FOUND', 'STALE_VERSION', 'DATES_DISAGREE', 'AGREEMENT_NEEDED', 'TOO_MANY_RECORDS'],
+})

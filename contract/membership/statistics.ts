@@ -1,0 +1,120 @@
+/** 党内统计: an organisation and all below it as of 31 December, the difference to the year before, and the names behind each figure. */
+import { z } from 'zod'
+import { operation } from '../operation.ts'
+import { Day, Id, idParams, Moment, page, PageQuery, Sentence } from '../schemas.ts'
+
+const Year = z.coerce.number().int().min(1990, '年份应在 1990 到 2199 之间 / between 1990 and 2199').max(2199)
+const ofYear = idParams('organisationId').extend({ year: Year })
+const path = '/organisations/:organisationId/statistics/:year'
+
+const below = ['own', 'child'] as const
+const committees = { ORG_DEPARTMENT: below, COMMITTEE_ADMIN: below }
+const reading = {
+  may: 'read:overview',
+  within: 'organisationId',
+  afterEnd: true,
+  expect: { ...committees, BRANCH_SECRETARY: below, RECORDER: below },
+} as const
+
+/** `cell` is what its names are asked for by; with `before.` in front of it, those of the year before. */
+const Figure = z.object({ cell: z.string(), words: Sentence, count: z.int() })
+
+const Figures = z.object({
+  /** Members at the end of the year before, and of this one. */
+  beginning: z.int(),
+  end: z.int(),
+  /** From the ledger, negative for those who went. */
+  changes: z.array(Figure),
+  /** Who came or went without a row in the ledger: beginning, changes and these are the end. */
+  unexplained: z.array(Figure),
+  sentence: Sentence,
+  tables: z.array(z.object({ words: Sentence, rows: z.array(Figure.extend({ before: z.int() })) })),
+  /** SHA-256 of all figures. */
+  fingerprint: z.string(),
+})
+
+export const Statistics = z.object({
+  year: z.int(),
+  /** What the organisation was called then. */
+  name: z.string(),
+  /** `RUNNING`: the year is not over; `OPEN`: it is, and what is written down late still counts in it. */
+  state: z.enum(['RUNNING', 'OPEN', 'LOCKING', 'LOCKED']),
+  lockBy: Day,
+  locked: z.object({ at: Moment, byName: z.string() }).nullable(),
+  /** Only where the members are too many to be counted at once: it is asked for, and done county by county. */
+  counting: z.object({ done: z.int(), total: z.int(), at: Moment.nullable() }).nullable(),
+  /** Null until they are counted. */
+  figures: Figures.nullable(),
+})
+
+export const getStatistics = operation({
+  id: 'statistics.getStatistics',
+  method: 'GET',
+  path,
+  summary: { zh: '一年的党内统计', en: 'The statistics of a year' },
+  access: reading,
+  params: ofYear,
+  returns: Statistics,
+  fails: ['DATES_DISAGREE', 'BUSY'],
+})
+
+export const countStatistics = operation({
+  id: 'statistics.countStatistics',
+  method: 'PUT',
+  path: `${path}/count`,
+  summary: { zh: '逐县汇总党员很多的党组织', en: 'Count a large organisation, county by county' },
+  access: reading,
+  params: ofYear,
+  body: z.strictObject({}),
+  returns: Statistics,
+  fails: ['DATES_DISAGREE'],
+})
+
+export const lockStatistics = operation({
+  id: 'statistics.lockStatistics',
+  method: 'PUT',
+  path: `${path}/lock`,
+  summary: { zh: '锁定本级和下级一年的党内统计，不能撤销', en: 'Lock a year for an organisation and all below it, for ever' },
+  access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: committees },
+  params: ofYear,
+  body: z.strictObject({}),
+  returns: Statistics,
+  fails: ['DATES_DISAGREE'],
+})
+
+export const listCounted = operation({
+  id: 'statistics.listCounted',
+  method: 'GET',
+  path: `${path}/names`,
+  summary: { zh: '统计表里一个数的名单', en: 'The names behind one figure' },
+  access: { ...reading, may: 'read:member', expect: { ...reading.expect, PERSONNEL_OFFICER: below, PERSONNEL_HEAD: below } },
+  params: ofYear,
+  query: PageQuery.extend({ cell: z.string().max(60).default('members') }),
+  returns: page(
+    z.object({
+      /** Null where organisations are counted. */
+      memberId: Id.nullable(),
+      name: z.string(),
+      organisationId: Id,
+      organisationName: z.string(),
+      /** Of a change. */
+      on: Day.nullable(),
+      /** What it adds to the figure: 1 or -1. */
+      gain: z.int(),
+    }),
+  ),
+  fails: ['DATES_DISAGREE', 'WRONG_STATE', 'TOO_MANY_ATTEMPTS'],
+})
+
+/** Answers with a PDF or a workbook. That of a locked year is the same PDF for ever, byte for byte. */
+export const getStatisticsPaper = operation({
+  id: 'statistics.getStatisticsPaper',
+  method: 'GET',
+  path: `${path}/paper`,
+  summary: { zh: '党内统计年报（PDF 或 Excel）', en: 'The statistics of a year as PDF or Excel' },
+  access: reading,
+  params: ofYear,
+  query: z.strictObject({ form: z.enum(['PDF', 'EXCEL']).default('PDF') }),
+  returns: z.unknown(),
+  fails: ['DATES_DISAGREE', 'WRONG_STATE', 'BUSY'],
+})

@@ -1,0 +1,77 @@
+/** What there is of gatherings, in words: kinds, states, reasons, ballots. */
+import { type GatheringKind, gatheringKinds, kindOf } from '#rules'
+import { vocabulary } from '../vocabulary.ts'
+
+export const segmentKinds = vocabulary(gatheringKinds)
+/** What is held where: a committee above branches has its theory study group (中心组), and leaves to its branches what is theirs. */
+export const kindsHeldAt = ({ aboveBranches }: { aboveBranches: boolean }): readonly GatheringKind[] =>
+  segmentKinds.filter((kind) => kindOf(kind)?.heldBy.includes(aboveBranches ? 'COMMITTEE' : 'BRANCH'))
+export const gatheringStates = vocabulary({
+  PLANNED: { zh: '已安排', en: 'Planned' },
+  NOTIFIED: { zh: '已通知', en: 'Notified' },
+  IN_PROGRESS: { zh: '进行中', en: 'In progress' },
+  DRAFT_MINUTES: { zh: '待确认', en: 'To be confirmed' },
+  CONFIRMED: { zh: '已确认', en: 'Confirmed' },
+  ARCHIVED: { zh: '已归档', en: 'Archived' },
+  CANCELLED: { zh: '已取消', en: 'Cancelled' },
+  POSTPONED: { zh: '已延期', en: 'Postponed' },
+})
+export const gatheringModes = vocabulary({
+  ONSITE: { zh: '现场', en: 'On site' },
+  HYBRID: { zh: '现场和线上', en: 'On site and online' },
+  ONLINE: { zh: '线上', en: 'Online' },
+})
+export const attendanceStates = vocabulary({
+  EXPECTED: { zh: '应到', en: 'Expected' },
+  PRESENT_ONSITE: { zh: '到', en: 'Present' },
+  PRESENT_ONLINE: { zh: '线上', en: 'Online' },
+  LEAVE: { zh: '请假', en: 'On leave' },
+  ABSENT: { zh: '缺席', en: 'Absent' },
+  EXCUSED_LONG_TERM: { zh: '长期免到', en: 'Long-term exemption' },
+})
+export const leaveReasons = vocabulary({
+  ILLNESS: { zh: '生病', en: 'Illness' },
+  WORK_DUTY: { zh: '工作', en: 'Work' },
+  TRAVEL: { zh: '外出', en: 'Travel' },
+  FAMILY: { zh: '家事', en: 'Family' },
+  AGE_OR_DISABILITY: { zh: '年老或行动不便', en: 'Age or disability' },
+  BORDER_PATROL: { zh: '巡边', en: 'Border patrol' },
+  FARM_WORK: { zh: '农忙', en: 'Farm work' },
+  FLOATING: { zh: '流动在外', en: 'Working away' },
+  OTHER: { zh: '其他', en: 'Other' },
+})
+export const capacities = vocabulary({
+  MEMBER: { zh: '正式党员', en: 'Full member' },
+  PROBATIONARY: { zh: '预备党员', en: 'Probationary member' },
+  FLOW_IN: { zh: '流入党员', en: 'Guest member' },
+  OBSERVER: { zh: '列席', en: 'Observer' },
+  LEADER: { zh: '上级领导', en: 'Leader from above' },
+})
+/** Whose word it is that somebody was there. */
+export const rollMarkers = vocabulary({
+  RECORDER: { zh: '记录人', en: 'Recorder' },
+  SELF: { zh: '本人', en: 'Self' },
+  HOST_ORG: { zh: '流入地', en: 'Host' },
+})
+export const ballots = vocabulary({
+  VOICE: { zh: '口头表决', en: 'By voice' },
+  HANDS: { zh: '举手表决', en: 'By hands' },
+  SECRET_PAPER: { zh: '无记名投票', en: 'Secret ballot' },
+})
+export const resolutionKinds = vocabulary({
+  ORDINARY: { zh: '一般事项', en: 'Ordinary' },
+  ADMISSION: { zh: '接收党员、转正', en: 'Admission' },
+  ELECTION: { zh: '选举', en: 'Election' },
+  CADRE: { zh: '干部任免', en: 'Appointments of cadres' },
+})
+/** What is voted on: in a branch admissions, in a committee above branches appointments of cadres. */
+export const resolutionKindsAt = ({ aboveBranches }: { aboveBranches: boolean }) =>
+  resolutionKinds.filter((kind) => kind !== (aboveBranches ? 'ADMISSION' : 'CADRE'))
+/** 有效 · 无效 · and where no rule states how many must come: 计入 · 来的人少 · 没有人到会. */
+export const verdictReadings = vocabulary({
+  VALID: { zh: '有效', en: 'valid' },
+  NOT_VALID: { zh: '人数不够', en: 'too few present' },
+  NO_MINIMUM: { zh: '计入', en: 'counts' },
+  FEW: { zh: '来的人少', en: 'few came' },
+  NOBODY: { zh: '不能计入', en: 'does not count' },
+})

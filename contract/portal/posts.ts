@@ -1,0 +1,119 @@
+/** 岗位: given by the security administrator, ended by whoever looks after the place (TRUST.md, people and posts). */
+import { z } from 'zod'
+import { Phone, Post } from './identity.ts'
+import { operation } from '../operation.ts'
+import { roleNames } from '../roles.ts'
+import { Day, Done, Id, idParams, line, page, PageQuery } from '../schemas.ts'
+
+export const grantPost = operation({
+  id: 'identity.grantPost',
+  method: 'PUT',
+  path: '/organisations/:organisationId/posts/:postId',
+  summary: { zh: '授予岗位', en: 'Grant a post' },
+  access: { may: 'grant:post', within: 'organisationId', fresh: true, expect: { SECURITY_ADMIN: ['own', 'child'] } },
+  params: idParams('organisationId', 'postId'),
+  /** Who: by number and name, or whoever holds another post (`holderOf`), so that nobody types what is known. */
+  body: z
+    .strictObject({
+      phone: Phone.optional(),
+      name: line(40).optional(),
+      holderOf: Id.optional(),
+      role: z.enum(roleNames),
+      from: Day,
+      until: Day.nullable(),
+    })
+    .refine(({ phone, name, holderOf }) => (holderOf === undefined ? phone !== undefined && name !== undefined : phone === undefined), {
+      path: ['phone'],
+      message: '请填写姓名和手机号，或从名单里选人 / give a name and a number, or choose somebody',
+    }),
+  returns: Post,
+  fails: ['NOT_FOUND', 'SAME_PERSON', 'POSTS_SEPARATE', 'ID_TAKEN', 'AGREEMENT_NEEDED'],
+})
+
+export const HeldPost = Post.extend({
+  personName: z.string(),
+  phoneMasked: z.string(),
+  /** The caller may end it; who may not asks the superior. */
+  mayEnd: z.boolean(),
+  /** One of the 三员: it ends once a second person agrees. */
+  takesTwo: z.boolean(),
+})
+
+export const putOffice = operation({
+  id: 'identity.putOffice',
+  method: 'PUT',
+  path: '/organisations/:organisationId/offices/:memberId',
+  summary: {
+    zh: '让登记在册的书记担任支部书记岗位（安全管理员授予后生效）',
+    en: 'Have the registered secretary given the post, by the security administrator',
+  },
+  access: {
+    may: 'change:organisation',
+    within: 'organisationId',
+    fresh: true,
+    expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] },
+  },
+  params: idParams('organisationId', 'memberId'),
+  returns: Post,
+  fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'PHONE_NEEDED', 'POSTS_SEPARATE', 'AGREEMENT_NEEDED'],
+})
+
+const lookAfter = {
+  may: 'end:post',
+  within: 'organisationId',
+  expect: {
+    SECURITY_ADMIN: ['own', 'child'],
+    ORG_DEPARTMENT: ['own', 'child'],
+    COMMITTEE_ADMIN: ['own', 'child'],
+    BRANCH_SECRETARY: ['own', 'child'],
+  },
+} as const
+
+export const listPosts = operation({
+  id: 'identity.listPosts',
+  method: 'GET',
+  path: '/organisations/:organisationId/posts',
+  summary: { zh: '一个党组织的现任岗位', en: 'Posts held at an organisation today' },
+  access: lookAfter,
+  params: idParams('organisationId'),
+  query: PageQuery,
+  returns: page(HeldPost).extend({
+    organisationName: z.string(),
+    /** Who is registered as the secretary of this branch and has no post for it yet; `asked`: a security administrator has been asked for it. */
+    secretary: z.object({ memberId: Id, name: z.string(), asked: z.boolean() }).nullable(),
+  }),
+})
+
+export const endPost = operation({
+  id: 'identity.endPost',
+  method: 'DELETE',
+  path: '/organisations/:organisationId/posts/:postId',
+  summary: { zh: '结束岗位，立即生效', en: 'End a post, from this moment' },
+  access: { ...lookAfter, fresh: true, afterEnd: true },
+  params: idParams('organisationId', 'postId'),
+  returns: Done,
+  fails: ['NOT_FOUND', 'ASK_SUPERIOR'],
+})
+
+export const findPostsOf = operation({
+  id: 'identity.findPostsOf',
+  method: 'POST',
+  path: '/posts/of',
+  summary: { zh: '按手机号查一个人的岗位', en: 'Posts of the person with this number' },
+  access: { may: 'grant:post', within: 'post', expect: { SECURITY_ADMIN: ['own', 'child'] } },
+  body: z.strictObject({ phone: Phone }),
+  returns: z.object({ items: z.array(HeldPost) }),
+  fails: ['TOO_MANY_ATTEMPTS'],
+})
+
+export const Place = z.object({ id: Id, name: z.string(), trail: z.string() })
+
+export const findPlaces = operation({
+  id: 'identity.findPlaces',
+  method: 'GET',
+  path: '/posts/places',
+  summary: { zh: '查找授予岗位的党组织', en: 'Find the organisation where a post is to be given' },
+  access: { may: 'grant:post', within: 'post', expect: { SECURITY_ADMIN: ['own', 'child'] } },
+  query: z.strictObject({ q: line(40) }),
+  returns: z.object({ items: z.array(Place) }),
+})

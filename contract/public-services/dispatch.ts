@@ -1,0 +1,204 @@
+/** 随手拍 for those who do the work: lists, numbers, the county's book of rules. Steps are taken as in every case (../core/cases.ts). */
+import { z } from 'zod'
+import { acting, Case } from '../core/cases.ts'
+import { operation } from '../operation.ts'
+import { ReportSpot, ReportStory, sources } from './reports.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { AreaCode, Day, Done, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+
+/** What is counted of the reports of a month; each is also a view of the list. Source: domain.md §5.3. */
+export const reportCounts = vocabulary({
+  received: { zh: '收到', en: 'Received' },
+  excluded: { zh: '不计入：重复、撤回、不予受理、转别处', en: 'Left out: duplicate, withdrawn, not accepted, elsewhere' },
+  running: { zh: '还在办', en: 'Still open' },
+  owed: { zh: '应响应', en: 'An answer was due' },
+  responded: { zh: '按时响应', en: 'Answered in time' },
+  judged: { zh: '反映人回复了', en: 'The reporter answered' },
+  solved: { zh: '确认解决', en: 'Confirmed as solved' },
+  silent: { zh: '办结但反映人没有回复', en: 'Closed without an answer of the reporter' },
+  rated: { zh: '作了评价', en: 'Rated' },
+  satisfied: { zh: '满意或基本满意', en: 'Satisfied, or more or less' },
+  reopened: { zh: '重办过', en: 'Reopened' },
+  handedOver: { zh: '转交过', en: 'Handed over' },
+  repeated: { zh: '同一处反复', en: 'Again at the same place' },
+})
+
+export const reportViews = vocabulary({
+  waiting: { zh: '等我办', en: 'For me' },
+  today: { zh: '今天到期', en: 'Due today' },
+  late: { zh: '已超时', en: 'Late' },
+  open: { zh: '在办', en: 'Open' },
+  all: { zh: '全部', en: 'All' },
+})
+
+export const ReportRow = z.object({
+  id: Id,
+  number: z.string(),
+  category: z.string(),
+  ownership: z.string(),
+  /** The beginning of what was said, without numbers of people. */
+  words: z.string(),
+  address: z.string(),
+  areaCode: z.string(),
+  areaName: z.string(),
+  spot: ReportSpot.nullable(),
+  source: z.enum(sources),
+  state: z.string(),
+  stateWords: Sentence,
+  isOpen: z.boolean(),
+  unitName: z.string().nullable(),
+  /** While it is to be assigned: the unit that the rules name. */
+  proposed: z.string().nullable(),
+  madeAt: Moment,
+  dueAt: Moment.nullable(),
+  late: z.boolean(),
+  reopened: z.boolean(),
+  /** It speaks of an official: somebody reads it before it is assigned. */
+  mentions: z.boolean(),
+  entries: z.int(),
+  others: z.int(),
+  /** How often the same was fixed at this place before. */
+  repeats: z.int(),
+})
+
+const one = idParams('organisationId', 'caseId')
+
+export const listReports = operation({
+  id: 'reports.listReports',
+  method: 'GET',
+  path: '/organisations/:organisationId/reports',
+  summary: { zh: '本单位的随手拍', en: 'Reports of an office' },
+  access: acting,
+  params: idParams('organisationId'),
+  query: PageQuery.extend({
+    view: z.enum([...reportViews, ...reportCounts]).default('waiting'),
+    month: Month.optional(),
+    area: AreaCode.optional(),
+    category: line(10).optional(),
+    /** Words, or the number. */
+    q: line(60).optional(),
+  }),
+
+  returns: page(ReportRow),
+})
+
+export const getReport = operation({
+  id: 'reports.getReport',
+  method: 'GET',
+  path: '/organisations/:organisationId/reports/:caseId',
+  summary: { zh: '一件随手拍', en: 'One report' },
+  access: acting,
+  params: one,
+  returns: z.object({
+    row: ReportRow,
+    story: ReportStory,
+    whole: Case,
+    /** 立案条件 and 结案条件. */
+    opens: z.string(),
+    closes: z.string(),
+    grid: z.string().nullable(),
+    /** For the centre: what may be the same, or was at this place before; and what is public. */
+    centre: z.object({ alike: z.array(ReportRow), summary: z.string(), photoIds: z.array(Id) }).nullable(),
+  }),
+  fails: ['NOT_FOUND'],
+})
+
+export const publishReport = operation({
+  id: 'reports.publishReport',
+  method: 'PUT',
+  path: '/organisations/:organisationId/reports/:caseId/public',
+  summary: { zh: '公开或撤下随手拍的文字和照片', en: 'Publish the words and photos of a report, or take them down' },
+  access: acting,
+  params: one,
+  body: z.strictObject({ summary: text(200), photoIds: z.array(Id).max(20) }),
+  returns: Done,
+  fails: ['NOT_FOUND', 'WRONG_STATE'],
+})
+
+export const unsealReporter = operation({
+  id: 'reports.unsealReporter',
+  method: 'POST',
+  path: '/organisations/:organisationId/reports/:caseId/reporter',
+  summary: { zh: '查看反映人（须两人，本人可见）', en: 'See who reported it (takes two; they are told)' },
+  access: { ...acting, purpose: true },
+  params: one,
+  returns: z.object({ name: z.string(), phone: z.string() }),
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'PURPOSE_NEEDED', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
+})
+
+const Counts = z.object({
+  /** Code of the area or the category; empty for all. */
+  key: z.string(),
+  name: Sentence,
+  counts: z.record(z.enum(reportCounts), z.int()),
+  /** From the report to the first word of a unit: the median. */
+  minutes: z.number().nullable(),
+})
+
+export const countReports = operation({
+  id: 'reports.countReports',
+  method: 'GET',
+  path: '/organisations/:organisationId/report-numbers',
+  summary: { zh: '随手拍的响应、解决和满意情况', en: 'Response, resolution and satisfaction' },
+  access: acting,
+  params: idParams('organisationId'),
+  query: z.strictObject({ month: Month.optional() }),
+  /** In the order of their codes, never of their numbers. `opens`: the reader may list what was counted. */
+  returns: z.object({
+    all: Counts,
+    areas: z.array(Counts),
+    categories: z.array(Counts),
+    /** Within a county: what came back at the same place, by village and category. `most`: how often in all, at the worst place. */
+    repeats: z.array(z.object({ areaCode: z.string(), areaName: z.string(), category: z.string(), count: z.int(), most: z.int() })),
+    opens: z.boolean(),
+  }),
+})
+
+const Book = z.strictObject({
+  routes: z.array(z.strictObject({ area: AreaCode.or(z.literal('')), category: text(10), ownership: text(20), unit: line(20) })).max(500),
+  terms: z
+    .array(
+      z.strictObject({
+        code: line(10),
+        time: z.int().min(1).max(240),
+        timeIn: z.enum(['hours', 'workingHours', 'workingDays']),
+        opens: line(200),
+        closes: line(200),
+        ended: z.boolean(),
+      }),
+    )
+    .max(200),
+  barred: z.array(line(10)).max(200),
+})
+
+export const getBook = operation({
+  id: 'reports.getBook',
+  method: 'GET',
+  path: '/organisations/:organisationId/report-book',
+  summary: { zh: '本县的派单规则、时限和负面清单', en: 'The county’s rules for assigning, its times and its negative list' },
+  access: acting,
+  params: idParams('organisationId'),
+  /** The newest first; version 0 is the catalogue's own. */
+  returns: z.object({
+    versions: z.array(z.object({ version: Version, on: Day.nullable(), byName: z.string(), book: Book })),
+    mayPublish: z.boolean(),
+  }),
+})
+
+export const putBook = operation({
+  id: 'reports.putBook',
+  method: 'PUT',
+  path: '/organisations/:organisationId/report-book',
+  summary: { zh: '用办过的随手拍试算或发布派单规则', en: 'Try the rules on past reports, or publish them' },
+  access: acting,
+  params: idParams('organisationId'),
+  body: z.strictObject({ book: Book, version: Version, trial: z.boolean() }),
+  /** Of the newest reports that were fixed: how many the rules give to the unit that did it, and where the new ones differ. */
+  returns: z.object({
+    tried: z.int(),
+    rightBefore: z.int(),
+    rightAfter: z.int(),
+    differing: z.array(z.object({ category: z.string(), before: z.string(), after: z.string(), fixedBy: z.string(), count: z.int() })),
+  }),
+  fails: ['STALE_VERSION'],
+})

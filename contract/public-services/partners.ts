@@ -1,0 +1,311 @@
+/** 系统对接: systems of others that act for an agency, and open data. A partner sends its key in the header `x-secret`. */
+import { z } from 'zod'
+import { operation } from '../operation.ts'
+import { FollowedReport, mostPhotos, ReportSpot, ReportStory } from './reports.ts'
+import { vocabulary } from '../vocabulary.ts'
+import { AreaCode, County, Day, Done, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+
+export const partnerKinds = vocabulary({
+  DEPARTMENT: { zh: '本单位业务系统', en: 'This agency’s own system' },
+  HOTLINE: { zh: '12345热线', en: 'The 12345 hotline' },
+  APP: { zh: '其他应用（Open311）', en: 'Another app (Open311)' },
+})
+
+/** The `type` of a CloudEvent. */
+export const deliveryTypes = vocabulary({
+  'yigongli.report.assigned': { zh: '派给本单位', en: 'Given to this agency' },
+  'yigongli.report.moved': { zh: '有新进展', en: 'A report has moved' },
+  'yigongli.case.moved': { zh: '办件有新进展', en: 'A case has moved' },
+  'yigongli.order.moved': { zh: '工单有新进展', en: 'An order has moved' },
+})
+
+export const deliveryStates = vocabulary({
+  WAITING: { zh: '待送达', en: 'Waiting' },
+  DELIVERED: { zh: '已送达', en: 'Delivered' },
+  DEAD: { zh: '未能送达', en: 'Given up' },
+})
+
+export const deliveryFailures = vocabulary({
+  REFUSED: { zh: '对方未接收', en: 'Not accepted' },
+  NO_ANSWER: { zh: '连不上或超时', en: 'No answer' },
+  NOT_ALLOWED: { zh: '地址未获运维允许', en: 'The operator does not allow the address' },
+})
+
+const heads = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
+const ofPartner = idParams('agencyId', 'partnerId')
+const registered = { name: line(40), kind: z.enum(partnerKinds), webhook: text(300) }
+
+export const listPartners = operation({
+  id: 'partners.listPartners',
+  method: 'GET',
+  path: '/agencies/:agencyId/partners',
+  summary: { zh: '本单位对接的系统', en: 'The systems connected for this agency' },
+  access: heads,
+  params: idParams('agencyId'),
+  returns: z.object({
+    items: z.array(z.object({ id: Id, ...registered, revoked: z.boolean(), waiting: z.int(), dead: z.int(), version: Version })),
+  }),
+})
+
+export const putPartner = operation({
+  id: 'partners.putPartner',
+  method: 'PUT',
+  path: '/agencies/:agencyId/partners/:partnerId',
+  summary: { zh: '登记或修改对接系统，换发密钥', en: 'Register or change a system, or renew its keys' },
+  access: { ...heads, fresh: true },
+  params: ofPartner,
+  body: z.strictObject({ ...registered, renew: z.boolean().default(false), version: Version.optional() }),
+  /** Only in the answer that made them. */
+  returns: z.object({ keys: z.object({ key: z.string(), signingSecret: z.string() }).nullable() }),
+  fails: ['ID_TAKEN', 'STALE_VERSION'],
+})
+
+export const revokePartner = operation({
+  id: 'partners.revokePartner',
+  method: 'DELETE',
+  path: '/agencies/:agencyId/partners/:partnerId/key',
+  summary: { zh: '停用密钥，不再推送', en: 'Revoke its key and stop its webhooks' },
+  access: heads,
+  params: ofPartner,
+  returns: Done,
+})
+
+export const listDeliveries = operation({
+  id: 'partners.listDeliveries',
+  method: 'GET',
+  path: '/agencies/:agencyId/partners/:partnerId/deliveries',
+  summary: { zh: '推送记录', en: 'Deliveries and dead letters' },
+  access: heads,
+  params: ofPartner,
+  query: PageQuery.extend({ state: z.enum(deliveryStates).optional() }),
+  returns: page(
+    z.object({
+      id: Id,
+      type: z.enum(deliveryTypes),
+      subject: z.string(),
+      madeAt: Moment,
+      state: z.enum(deliveryStates),
+      attempts: z.int(),
+      failure: z.enum(deliveryFailures).nullable(),
+      status: z.int().nullable(),
+    }),
+  ),
+})
+
+export const replayDeliveries = operation({
+  id: 'partners.replayDeliveries',
+  method: 'POST',
+  path: '/agencies/:agencyId/partners/:partnerId/replays',
+  summary: { zh: '重新推送一条，或全部没送到的', en: 'Deliver one again, or all that have not arrived' },
+  access: heads,
+  params: ofPartner,
+  body: z.strictObject({ deliveryId: Id.optional() }),
+  returns: z.object({ count: z.int() }),
+})
+
+const byKey = { access: { secret: true }, fails: ['KEY_REFUSED', 'NOT_FOUND'] } as const
+const stepByKey = { ...byKey, returns: Done, fails: [...byKey.fails, 'WRONG_STATE', 'ID_TAKEN', 'FILE_MISSING'] }
+export const OrderNumber = z.string().regex(/^[\w-]{1,64}$/, '工单号最多 64 位字母、数字或短横 / up to 64 letters, digits and hyphens')
+const ofOrder = z.strictObject({ orderNumber: OrderNumber })
+/** Sent before by `reports.putReportFile`. */
+const fileIds = z.array(Id).max(mostPhotos).default([])
+
+export const putOrder = operation({
+  id: 'partners.putOrder',
+  method: 'PUT',
+  path: '/partner/orders/:orderNumber',
+  summary: { zh: '转入一张12345工单，同一工单号只收一次', en: 'Hand in an order of the hotline, once for each number' },
+  ...byKey,
+  params: ofOrder,
+  body: z.strictObject({
+    what: line(4000),
+    category: line(10).optional(),
+    areaCode: AreaCode.optional(),
+    spot: ReportSpot.optional(),
+    address: text(200).default(''),
+    fileIds,
+    reporter: z.strictObject({ name: text(60).default(''), phone: text(30).default('') }).prefault({}),
+  }),
+  returns: z.object({ number: z.string() }),
+  fails: ['KEY_REFUSED', 'FILE_MISSING', 'NO_OFFICE'],
+})
+
+export const getOrder = operation({
+  id: 'partners.getOrder',
+  method: 'GET',
+  path: '/partner/orders/:orderNumber',
+  summary: { zh: '工单办到哪一步', en: 'Where an order stands' },
+  ...byKey,
+  params: ofOrder,
+  /** No `report` once it was withdrawn, and of a complaint about a person. */
+  returns: z.object({
+    number: z.string(),
+    state: z.string(),
+    stateWords: Sentence,
+    report: FollowedReport.omit({ unsealed: true }).nullable(),
+  }),
+})
+
+export const answerOrder = operation({
+  id: 'partners.answerOrder',
+  method: 'PUT',
+  path: '/partner/orders/:orderNumber/steps/:entryId',
+  summary: { zh: '带回来电人的回访意见', en: 'Bring back the caller’s verdict' },
+  ...stepByKey,
+  params: ofOrder.extend({ entryId: Id }),
+  body: z.strictObject({
+    step: z.enum(['confirm', 'reopen', 'dispute', 'object']),
+    verdict: z.enum(['GOOD', 'FAIR', 'BAD']).optional(),
+    note: text(1000).default(''),
+  }),
+})
+
+export const listGiven = operation({
+  id: 'partners.listGiven',
+  method: 'GET',
+  path: '/partner/reports',
+  summary: { zh: '派给本单位、还没结案的随手拍', en: 'Open reports that were given to its agency' },
+  ...byKey,
+  query: PageQuery,
+  returns: page(z.object({ id: Id, number: z.string(), state: z.string(), entries: z.int() })),
+})
+
+export const getGiven = operation({
+  id: 'partners.getGiven',
+  method: 'GET',
+  path: '/partner/reports/:caseId',
+  summary: { zh: '本单位经手的一件随手拍', en: 'A report in which its agency has a part' },
+  ...byKey,
+  params: idParams('caseId'),
+  returns: ReportStory.extend({
+    id: Id,
+    number: z.string(),
+    category: z.string(),
+    areaCode: z.string(),
+    spot: ReportSpot.nullable(),
+    state: z.string(),
+    dueAt: Moment.nullable(),
+    entries: z.int(),
+    steps: z.array(z.string()),
+  }),
+})
+
+export const getGivenFile = operation({
+  id: 'partners.getGivenFile',
+  method: 'GET',
+  path: '/partner/reports/:caseId/files/:fileId',
+  summary: { zh: '本单位经手的随手拍里的一张照片', en: 'A photo of such a report' },
+  ...byKey,
+  params: idParams('caseId', 'fileId'),
+  returns: z.unknown(),
+})
+
+export const moveGiven = operation({
+  id: 'partners.moveGiven',
+  method: 'PUT',
+  path: '/partner/reports/:caseId/steps/:entryId',
+  summary: { zh: '业务系统回传进展或结果', en: 'A step of the unit, taken in its own system' },
+  ...stepByKey,
+  params: idParams('caseId', 'entryId'),
+  body: z.discriminatedUnion('step', [
+    z.strictObject({ step: z.enum(['tell', 'doubt']), note: line(1000) }),
+    z.strictObject({ step: z.literal('fix'), note: line(1000), fileIds }),
+    z.strictObject({ step: z.literal('notOurs'), note: line(1000), to: line(20) }),
+    z.strictObject({ step: z.literal('postpone'), note: line(1000), until: Day }),
+  ]),
+})
+
+const Answers = z.record(z.string().max(60), z.unknown())
+
+export const listGivenCases = operation({
+  id: 'partners.listGivenCases',
+  method: 'GET',
+  path: '/partner/cases',
+  summary: { zh: '等本单位办理的政务服务办件', en: 'Cases of service items that wait for its agency' },
+  ...byKey,
+  query: PageQuery,
+  returns: page(z.object({ id: Id, number: z.string(), procedure: z.string(), state: z.string(), entries: z.int() })),
+})
+
+export const getGivenCase = operation({
+  id: 'partners.getGivenCase',
+  method: 'GET',
+  path: '/partner/cases/:caseId',
+  summary: {
+    zh: '本单位经手的一个办件，含申请人填写的全部内容（留痕）',
+    en: 'A case of its agency, with all that was answered (recorded)',
+  },
+  ...byKey,
+  params: idParams('caseId'),
+  returns: z.object({
+    id: Id,
+    number: z.string(),
+    /** Its forms stand at `/procedures/CODE?version=`. */
+    procedure: z.string(),
+    version: z.int(),
+    state: z.string(),
+    areaCode: z.string(),
+    /** Until when the agency is waited for; null: it is not. */
+    due: Day.nullable(),
+    entries: z.int(),
+    answers: Answers,
+    steps: z.array(z.object({ step: z.string(), form: z.string().nullable() })),
+  }),
+})
+
+export const getGivenCaseFile = operation({
+  id: 'partners.getGivenCaseFile',
+  method: 'GET',
+  path: '/partner/cases/:caseId/files/:fileId',
+  summary: { zh: '这个办件里的一页材料', en: 'A page of the papers of such a case' },
+  ...byKey,
+  params: idParams('caseId', 'fileId'),
+  returns: z.unknown(),
+})
+
+export const moveGivenCase = operation({
+  id: 'partners.moveGivenCase',
+  method: 'PUT',
+  path: '/partner/cases/:caseId/steps/:entryId',
+  summary: { zh: '业务系统回传办件的一步', en: 'A step of a case, taken in the department’s own system' },
+  ...stepByKey,
+  params: idParams('caseId', 'entryId'),
+  body: z.strictObject({
+    step: z.string().max(60),
+    answers: Answers.default({}),
+    /** The staff number 工号 of whoever took it there: who examined does not decide. The applicant may read it. */
+    official: line(40),
+    /** `entries`, as the system read it. */
+    seen: z.int(),
+  }),
+})
+
+const openFile = { method: 'GET', root: true, anySite: true, access: { public: true } } as const
+
+export const getOpenData = operation({
+  id: 'partners.getOpenData',
+  path: '/open-data/reports/:county/:month.:ending',
+  summary: { zh: '一个县一个月的随手拍开放数据', en: 'Open data: the reports of a county in a month' },
+  ...openFile,
+  returns: z.unknown(),
+  params: z.strictObject({ county: County, month: Month, ending: z.enum(['csv', 'geojson']) }),
+  fails: ['NOT_FOUND'],
+})
+
+export const getOpenDictionary = operation({
+  id: 'partners.getOpenDictionary',
+  path: '/open-data/reports/dictionary.csv',
+  summary: { zh: '开放数据的字段说明', en: 'What the columns and codes of the open data mean' },
+  ...openFile,
+  returns: z.unknown(),
+})
+
+export const getReportFeed = operation({
+  id: 'partners.getReportFeed',
+  path: '/feeds/reports/:code.rss',
+  summary: { zh: '订阅一个地方的随手拍', en: 'The reports of a place as RSS' },
+  ...openFile,
+  returns: z.unknown(),
+  params: z.strictObject({ code: AreaCode }),
+  fails: ['NOT_FOUND'],
+})

@@ -1,0 +1,143 @@
+/**
+ * Conditions as officials may write them: CEL, checked against the forms, without regular expressions and loops, so that each ends at once. The checked
+ * text becomes the tree that `compiledCondition.ts` runs everywhere.
+ */
+import { Environment } from '@marcbachmann/cel-js'
+import type { Sentence } from '#rules'
+import type { Carried } from './compiledCondition.ts'
+import type { Condition, Field, Form, Procedure, Step } from './procedure.ts'
+import type { Register } from './register.ts'
+
+/** `person` and `member` are left out: what is known of people decides nothing but by their age. */
+const celOf: Partial<Record<Field['type'], string>> = {
+  text: 'string',
+  number: 'double',
+  money: 'double',
+  day: 'string',
+  year: 'string',
+  'yes/no': 'bool',
+  'one of': 'string',
+  'some of': 'list<string>',
+}
+
+interface Node {
+  op: string
+  args: unknown
+  range: { start: number; end: number }
+}
+
+const operators = ['||', '&&', '!_', '-_', '?:', '==', '!=', '<', '<=', '>', '>=', '+', '-', '*', '/', 'in', 'id', '.', 'value', 'list']
+const functions = ['size', 'startsWith', 'contains']
+
+export interface Trouble {
+  says: Sentence
+  /** The characters it speaks of. */
+  from: number
+  to: number
+}
+
+export interface Checked {
+  troubles: readonly Trouble[]
+  /** The answers it asks for. */
+  fields: ReadonlySet<string>
+  carried: Carried
+}
+
+const nothing = { fields: new Set<string>(), carried: ['value', false] as const }
+
+const notHere = (what: string): Sentence => ({ zh: `这里不能用“${what}”`, en: `“${what}” is not used here` })
+
+/** Checks conditions over the answers of these forms. */
+export function checker(forms: Readonly<Record<string, Form>>): (condition: Condition, gives?: 'bool' | 'double') => Checked {
+  const schema: Record<string, string> = {}
+  for (const [key, { type }] of Object.values(forms).flatMap((form) => Object.entries(form))) {
+    const known = celOf[type]
+    if (known !== undefined) schema[key] = known
+  }
+  const environment = new Environment({
+    limits: { maxAstNodes: 200, maxDepth: 20, maxListElements: 200, maxMapEntries: 0, maxCallArguments: 4 },
+  }).registerVariable({ name: 'answers', schema } as never)
+  return (condition, gives = 'bool') => check(environment, condition, gives)
+}
+
+function check(environment: Environment, condition: Condition, gives: 'bool' | 'double'): Checked {
+  const found = environment.check(condition) as { valid: boolean; type?: string; error?: { summary?: string; range?: Node['range'] } }
+  if (!found.valid) {
+    const { summary = 'a mistake', range = { start: 0, end: condition.length } } = found.error ?? {}
+    return { troubles: [{ says: { zh: `写法有误：${summary}`, en: summary }, from: range.start, to: range.end }], ...nothing }
+  }
+  const troubles: Trouble[] = []
+  const fields = new Set<string>()
+  const tree = environment.parse(condition).ast as unknown as Node
+  const carry = (node: Node): Carried => {
+    const { op, args, range } = node
+    const parts = (Array.isArray(args) ? args : [args]) as [Node, Node, Node]
+    const say = (what: string) => void troubles.push({ says: notHere(what), from: range.start, to: range.end })
+    if (op === 'call' || op === 'rcall') {
+      const [name, ...rest] = args as [string, ...unknown[]]
+      if (!functions.includes(name)) say(name)
+      return [name, ...(rest.flat() as Node[]).map(carry)]
+    }
+    if (!operators.includes(op)) {
+      say(op)
+      return nothing.carried
+    }
+    if (op === 'value') return ['value', typeof args === 'bigint' ? Number(args) : args]
+    if (op === 'id') return ['id', args]
+    if (op === '.') {
+      const field = parts[1] as unknown as string
+      fields.add(field)
+      return ['.', carry(parts[0]), field]
+    }
+    return [op, ...parts.map(carry)]
+  }
+  const carried = carry(tree)
+  if (found.type !== gives) {
+    const [zh, en] = gives === 'bool' ? ['“是”或“否”', 'yes or no'] : ['数字', 'a number']
+    troubles.push({ says: { zh: `结果应当是${zh}`, en: `it gives ${found.type}, not ${en}` }, from: 0, to: condition.length })
+  }
+  return { troubles, fields, carried }
+}
+
+const each = <From, To>(all: Readonly<Record<string, From>>, make: (one: From) => To) =>
+  Object.fromEntries(Object.entries(all).map(([key, one]) => [key, make(one)]))
+
+/** What makes trees of the conditions over these forms. @throws Error with the place of the first mistake in a condition */
+function carrying(code: string, forms: Readonly<Record<string, Form>>) {
+  const checked = checker(forms)
+  const carry = (condition: Condition, gives?: 'double'): Carried => {
+    const { troubles, carried } = checked(condition, gives)
+    const [first] = troubles
+    if (first !== undefined) throw new Error(`${code}: ${pointAt(condition, first)}`)
+    return carried
+  }
+  const field = ({ when, must, reckoned, ...rest }: Field): Field<Carried> => ({
+    ...rest,
+    ...(reckoned === undefined ? {} : { reckoned: carry(reckoned, 'double') }),
+    ...(when === undefined ? {} : { when: carry(when) }),
+    ...(must === undefined ? {} : { must: { ...must, hold: carry(must.hold) } }),
+  })
+  return { carry, form: (fields: Form): Form<Carried> => each(fields, field) }
+}
+
+/** The procedure with its conditions as trees. @throws Error with the place of the first mistake in a condition */
+export function compile(procedure: Procedure): Procedure<Carried> {
+  const { carry, form } = carrying(procedure.code, procedure.forms)
+  const step = ({ when, whenBy, to, ...rest }: Step): Step<Carried> => ({
+    ...rest,
+    ...(whenBy === undefined ? {} : { whenBy: each(whenBy, carry) }),
+    ...(when === undefined ? {} : { when: carry(when) }),
+    to: typeof to === 'string' ? to : to.map((way) => ({ to: way.to, ...(way.when === undefined ? {} : { when: carry(way.when) }) })),
+  })
+  return { ...procedure, forms: each(procedure.forms, form), steps: each(procedure.steps, step) }
+}
+
+/** The same of a register. */
+export const compileRegister = (declared: Register): Register<Carried> => ({
+  ...declared,
+  fields: carrying(declared.code, { fields: declared.fields }).form(declared.fields),
+})
+
+/** `answers.age >»= 60«: …`. */
+export const pointAt = (condition: Condition, { says, from, to }: Trouble): string =>
+  `${condition.slice(0, from)}»${condition.slice(from, to)}«${condition.slice(to)}: ${says.en}`

@@ -1,0 +1,216 @@
+/** Which questions of a form are asked now, and what is wrong with an answer, in one sentence each. The same on phone, console, paper and server. */
+import { checkIdentityNumber, isDay, type Sentence } from '#rules'
+import { type Carried, holds, run } from './compiledCondition.ts'
+import { encloses, isOutline, metresBetween, isSpot, mostCorners } from './ground.ts'
+import { consistsOf, isPerson } from './person.ts'
+import { type Attached, type Chosen, type Field, type Form, type Member, type Person, type Procedure, say } from './procedure.ts'
+
+export type Answers = Readonly<Record<string, unknown>>
+
+const longest = { answer: 2000, article: 20_000 }
+
+/** Full years of age on a day, by the date in the identity number. Source: GB 11643-1999. */
+export function ageOn(identityNumber: string, day: string): number {
+  const born = `${identityNumber.slice(6, 10)}-${identityNumber.slice(10, 12)}-${identityNumber.slice(12, 14)}`
+  return Number(day.slice(0, 4)) - Number(born.slice(0, 4)) - (day.slice(5) < born.slice(5) ? 1 : 0)
+}
+
+/** Is it known without being asked? */
+export const isKnown = ({ ageOf, reckoned, brought }: Pick<Field<unknown>, 'ageOf' | 'reckoned' | 'brought'>): boolean =>
+  (ageOf ?? reckoned ?? brought) !== undefined
+
+/** What is asked, given what has been answered. An answer to what is not asked counts for nothing, so neither does what depends on it. */
+export function asked(form: Form<Carried>, answers: Answers): [key: string, field: Field<Carried>][] {
+  const known: Record<string, unknown> = { ...answers }
+  return Object.entries(form).filter(([key, field]) => {
+    if (isKnown(field)) return false
+    const isAsked = field.when === undefined || holds(field.when, known)
+    if (!isAsked) delete known[key]
+    return isAsked
+  })
+}
+
+export const isChosen = (value: unknown): value is Chosen => consistsOf(value, 'entryId', 'name', 'organisationId')
+/** A text that is `brought` may come in both languages. */
+export const isSentence = (value: unknown): value is Sentence => consistsOf(value, 'zh', 'en')
+export const isMember = (value: unknown): value is Member => consistsOf(value, 'memberId', 'name')
+
+/** Answers that name a member. */
+export const membersIn = (answers: Answers): [field: string, member: Member][] =>
+  Object.entries(answers).flatMap(([field, value]): [string, Member][] => (isMember(value) ? [[field, value]] : []))
+
+const longestFileName = 200
+const isAttached = (value: unknown): value is Attached =>
+  consistsOf(value, 'fileId', 'name', 'mediaType') && (value as Attached).name.length <= longestFileName
+/** So many files one answer may hold. */
+export const mostOf = { files: 9, pages: 100 }
+
+/** Files that answers carry. */
+export const filesIn = (answers: Answers): Attached[] =>
+  Object.values(answers).flatMap((value) => (Array.isArray(value) ? (value as unknown[]).filter(isAttached) : []))
+
+/** Answers that name something on record. */
+export const chosenIn = (answers: Answers): [field: string, chosen: Chosen][] =>
+  Object.entries(answers).flatMap(([field, value]): [string, Chosen][] => (isChosen(value) ? [[field, value]] : []))
+
+/** What a case is called among others of its kind: the first answer that lists show, else what all of them are. */
+export function calledIn({ forms, opens, words }: Pick<Procedure<Carried>, 'forms' | 'opens' | 'words'>, answers: Answers): string {
+  const [key = ''] = Object.entries(forms[opens.form] ?? {}).find(([, { listed, type }]) => listed === true && type === 'text') ?? []
+  return typeof answers[key] === 'string' ? answers[key] : words.zh
+}
+
+/** The latest answer to each question, of forms in the order in which they were answered; one that is filled in again takes the place of itself. */
+export function latestOf(said: readonly { form: Form<unknown>; answers: Answers }[]): Answers {
+  let known: Answers = {}
+  for (const { form, answers } of said)
+    known = { ...Object.fromEntries(Object.entries(known).filter(([key]) => !Object.hasOwn(form, key))), ...answers }
+  return known
+}
+
+/** Answers to what was asked and nothing else. */
+export const given = (form: Form<Carried>, answers: Answers): Record<string, unknown> =>
+  Object.fromEntries(asked(form, answers).flatMap(([key]): [string, unknown][] => (isEmpty(answers[key]) ? [] : [[key, answers[key]]])))
+
+/** The same with what follows from them. @param day of the answer, YYYY-MM-DD @param brought what the platform knows */
+export function filled(form: Form<Carried>, answers: Answers, day: string, brought: Answers = {}): Answers {
+  const all = { ...given(form, answers), ...brought }
+  for (const [key, { ageOf, reckoned }] of Object.entries(form)) {
+    const person = ageOf === undefined ? undefined : all[ageOf]
+    if (isPerson(person)) all[key] = ageOn(person.identityNumber, day)
+    const number = reckoned === undefined ? undefined : run(reckoned, { answers: all })
+    if (typeof number === 'number' && Number.isFinite(number)) all[key] = Math.round(number * 10) / 10
+  }
+  return all
+}
+
+export const isEmpty = (value: unknown): boolean =>
+  value === undefined ||
+  value === null ||
+  (typeof value === 'string' && value.trim() === '') ||
+  (Array.isArray(value) && value.length === 0)
+
+/** Who answers when. Without `today` only the answers themselves are judged. */
+interface Answering {
+  /** YYYY-MM-DD. */
+  today?: string | undefined
+  /** An office also writes down later what was said. */
+  byOffice?: boolean
+}
+
+/** What is wrong with one answer; undefined when nothing is. */
+export function amissIn(key: string, field: Field<Carried>, answers: Answers, by: Answering = {}): Sentence | undefined {
+  const { words, optional, must } = field
+  const value = answers[key]
+  if (isEmpty(value)) return optional === true ? undefined : say(`请回答：${words.zh}`, `Please answer: ${words.en}`)
+  const fault = misshapen(field, value) ?? untimely(field, value as string, by)
+  return fault ?? (must !== undefined && run(must.hold, { answers }) === false ? must.says : undefined)
+}
+
+function untimely({ words, short = words, notBefore, lies }: Field<Carried>, day: string, { today, byOffice }: Answering) {
+  if (today === undefined) return undefined
+  if ((lies === 'ahead' || (notBefore === 'today' && byOffice !== true)) && day < today)
+    return say(`“${short.zh}”已经过去，请选今天或以后的日子`, `“${short.en}” has passed: choose today or a later day`)
+  if (lies === 'back' && day > today)
+    return say(`“${short.zh}”还没有到，请选今天或以前的日子`, `“${short.en}” has not come yet: choose today or an earlier day`)
+  return undefined
+}
+
+/** So many characters a text may have. */
+export const longestOf = ({ long }: { long?: true | undefined }): number => longest[long === true ? 'article' : 'answer']
+
+function misshapen(field: Field<Carried>, value: unknown): Sentence | undefined {
+  const { words, type, long, telephone, options = {} } = field
+  if (type === 'person') return isPerson(value) ? personAmiss(value) : say('请填写姓名和身份证号', 'Give name and identity number')
+  if (type === 'files') {
+    const mostFiles = mostOf[field.pages === true ? 'pages' : 'files']
+    const right = Array.isArray(value) && value.length <= mostFiles && value.every(isAttached)
+    return right ? undefined : say(`最多${mostFiles}个文件，请重新上传`, `At most ${mostFiles} files; send them again`)
+  }
+  if (type === 'spot')
+    return isSpot(value)
+      ? undefined
+      : say(
+          '请在地图上点一个位置，或先经度后纬度填写，如 101.52, 25.05',
+          'Choose a place on the map, or give degrees east and north, such as 101.52, 25.05',
+        )
+  if (type === 'outline') return outlineAmiss(value)
+  if (type === 'own') return undefined
+  if (type === 'entry') return isChosen(value) ? undefined : say('请从列出的里面选', 'Choose from the list')
+  if (type === 'member') return isMember(value) ? undefined : say('请从名单中选择', 'Choose from the list')
+  if (type === 'number' || type === 'money') return numberAmiss(field, value)
+  if (type === 'yes/no') return typeof value === 'boolean' ? undefined : say('请选“是”或“否”', 'Choose yes or no')
+  if (type === 'some of' || type === 'one of') {
+    const chosen = type === 'one of' ? [value] : Array.isArray(value) ? (value as unknown[]) : [undefined]
+    const known = chosen.every((one) => typeof one === 'string' && Object.hasOwn(options, one))
+    return known ? undefined : say('请从列出的选项里选', 'Choose from the list')
+  }
+  if (typeof value !== 'string') return say(`请填写“${words.zh}”`, `Fill in “${words.en}”`)
+  if (type === 'day')
+    return isDay(value) && value >= '1900' && value < '2200' ? undefined : say('请填写日期，如2026-03-31', 'Give a date such as 2026-03-31')
+  if (type === 'year') return /^(19|20|21)\d\d$/.test(value) ? undefined : say('请填写年份，如2026', 'Give a year such as 2026')
+  if (type === 'account') return /^\d{12,19}$/.test(value) ? undefined : say('账号是12至19位数字', 'An account number has 12 to 19 digits')
+  if (telephone === true && !/^\d[\d-]{1,18}\d$/.test(value.trim()))
+    return say('电话只写数字和短横，3 到 20 位，如 0873-5221234', 'A telephone has 3 to 20 digits and hyphens, such as 0873-5221234')
+  const most = longestOf({ long })
+  return value.length <= most ? undefined : say(`最多${most}个字`, `At most ${most} characters`)
+}
+
+const widestMetres = 50_000
+/** Ten thousand million yuan, in 分. */
+const mostMoney = 1e12
+
+function numberAmiss({ words, type, between, fractions }: Field<Carried>, value: unknown): Sentence | undefined {
+  const isNumber = typeof value === 'number' && Number.isFinite(value) && value >= 0
+  if (!isNumber || (type === 'money' && !Number.isInteger(value))) return say(`“${words.zh}”应当是数字`, `“${words.en}” must be a number`)
+  if (type === 'money' && value > mostMoney) return say('金额太大了，请核对', 'The amount is too large; check it')
+  if (between === undefined) return undefined
+  const [least, most] = between
+  if (value >= least && value <= most && (fractions === true || Number.isInteger(value))) return undefined
+  return fractions === true
+    ? say(`请写${least}到${most}之间的数`, `Give a number from ${least} to ${most}`)
+    : say(`请写${least}到${most}之间的整数`, `Give a whole number from ${least} to ${most}`)
+}
+
+function outlineAmiss(value: unknown): Sentence | undefined {
+  if (!isOutline(value))
+    return say(
+      `边界要有3到${mostCorners}个点，每个点先经度后纬度`,
+      `A boundary has 3 to ${mostCorners} corners, each in degrees east and north`,
+    )
+  if (value.some((corner) => metresBetween(corner, value[0] ?? corner) > widestMetres))
+    return say('边界太大了，一个网格不超过50公里', 'It is too large: a grid is 50 kilometres across at most')
+  return encloses(value)
+    ? undefined
+    : say('边界要围成一片，不能交叉，请沿着边依次点', 'A boundary encloses ground and does not cross itself; give its corners in order')
+}
+
+function personAmiss({ name, identityNumber, phone }: Person): Sentence | undefined {
+  if (name.trim() === '' || name.length > 60) return say('请填写姓名', 'Give the name')
+  const verdict = checkIdentityNumber(identityNumber)
+  if (!verdict.ok) return verdict.reason
+  return phone === '' || /^1\d{10}$/.test(phone)
+    ? undefined
+    : say('手机号是11位数字；没有可以不填', 'A mobile number has 11 digits; leave it empty without one')
+}
+
+/** The first thing that is wrong with a form, and where. @param before what was answered to earlier forms */
+export function amiss(
+  form: Form<Carried>,
+  answers: Answers,
+  by: Answering = {},
+  before: Answers = {},
+): { key: string; sentence: Sentence } | undefined {
+  const earlier = Object.fromEntries(Object.entries(before).filter(([key]) => !Object.hasOwn(form, key)))
+  const unknown = Object.keys(answers).find((key) => !Object.hasOwn(form, key))
+  if (unknown !== undefined) return { key: unknown, sentence: say(`表里没有“${unknown}”这一项`, `The form does not ask for “${unknown}”`) }
+  // Conditions are asked of answers that have their shape.
+  for (const [key, field] of Object.entries(form)) {
+    const sentence = isEmpty(answers[key]) ? undefined : misshapen(field, answers[key])
+    if (sentence !== undefined) return { key, sentence }
+  }
+  for (const [key, field] of asked(form, answers)) {
+    const sentence = amissIn(key, field, { ...earlier, ...answers }, by)
+    if (sentence !== undefined) return { key, sentence }
+  }
+  return undefined
+}

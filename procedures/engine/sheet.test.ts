@@ -1,0 +1,73 @@
+/** A register goes out to a sheet and comes back the same, also as people write it: other words for a day, no columns for what they leave alone. */
+import { expect, test } from 'vitest'
+import { amiss, answersIn, cellOf, headOf, inParts, versionHead } from '../index.ts'
+import { registers } from '../definitions.ts'
+
+const equipment = registers.find(({ code }) => code === 'equipment')?.fields ?? {}
+const heads = Object.values(equipment).map(headOf)
+
+test('what goes out comes back', () => {
+  const answers = { name: '应急广播', kind: 'SPEAKER', works: 'YES', serial: '0012', boughtOn: '2025-03-01' }
+  const row = Object.entries(equipment).map(([key, field]) => cellOf(field, answers[key as 'name']))
+  expect(answersIn(equipment, [heads, row])).toEqual({
+    rows: [{ line: 2, answers, unit: '' }],
+    asks: Object.keys(equipment),
+    lacks: [],
+    unknown: [],
+  })
+})
+
+test('a sheet says which version of an entry it was made from', () => {
+  const { rows, unknown } = answersIn(equipment, [
+    ['名称', versionHead],
+    ['广播', 3],
+    ['音箱', null],
+  ])
+  expect(unknown).toEqual([])
+  expect(rows.map(({ version }) => version)).toEqual([3, undefined])
+})
+
+test('a time of day stays one: to Excel it is a moment of 1899', () => {
+  const opens = new Date('1899-12-30T08:30:00Z')
+  expect(answersIn(equipment, [['名称'], [opens]]).rows[0]?.answers).toEqual({ name: '08:30' })
+})
+
+test('people write days, choices and columns in their own way', () => {
+  const sheet = [
+    [null],
+    ['所属单位', '名称', '类别', '状况', '启用日期', '备注'],
+    ['甲村', ' 音箱 ', 'Other', '能用', '2025.3.1', '无'],
+    [null, null],
+    ['', '广播', '喇叭', '能用', '去年', null],
+  ]
+  const { rows, lacks, unknown } = answersIn(equipment, sheet)
+  expect(unknown).toEqual(['备注'])
+  expect(lacks).toEqual([])
+  expect(rows).toMatchObject([
+    { line: 3, unit: '甲村', answers: { name: '音箱', kind: 'OTHER', works: 'YES', boughtOn: '2025-03-01' } },
+    { line: 5, unit: '', answers: { kind: '喇叭', boughtOn: '去年' } },
+  ])
+  expect(rows.map(({ answers }) => amiss(equipment, answers)?.key)).toEqual([undefined, 'kind'])
+  expect(answersIn(equipment, [['名称'], ['广播']]).lacks).toEqual(['类别', '状况'])
+})
+
+test('spots and outlines come back to the last digit, also as people type them; long ones travel in smaller parts', () => {
+  const fields = {
+    spot: { type: 'spot', words: { zh: '位置', en: 'Spot' } },
+    outline: { type: 'outline', words: { zh: '边界', en: 'Outline' } },
+  } as const
+  const answers = {
+    spot: [101.52, 25.05],
+    outline: Array.from({ length: 500 }, (_, n) => [101 + Math.cos(n / 80) / 10, 25 + Math.sin(n / 80) / 10]),
+  }
+  const outline = cellOf(fields.outline, answers.outline)
+  const { rows } = answersIn(fields, [
+    ['位置', '边界'],
+    [cellOf(fields.spot, answers.spot), outline],
+    ['（１０１.52，25.05）', outline],
+  ])
+  expect(rows.map((row) => row.answers)).toEqual([answers, answers])
+  expect(amiss(fields, answers)).toBeUndefined()
+  expect(inParts(Array.from({ length: 15 }, () => rows).flat(), 500).map((part) => part.length)).toEqual([19, 11])
+  expect(inParts(rows, 1)).toHaveLength(2)
+})

@@ -1,0 +1,156 @@
+/** A register as a sheet of Excel: a column for each question, in the words people read, the same on the way out and in. */
+import type { Carried } from './compiledCondition.ts'
+import { type Answers, isMember } from './form.ts'
+import { groundAsText, groundIn } from './ground.ts'
+import type { Field, Form } from './procedure.ts'
+
+export type Cell = string | number | boolean | Date | null
+
+/** The organisation or agency to which an entry belongs, and the last day on which it is used. */
+export const unitHead = '所属单位'
+export const untilHead = '用到哪天'
+/** The version of the entry that was written out: so a sheet that has lain about does not put back what has changed since. */
+export const versionHead = '版本（不要改）'
+
+export const headOf = ({ short, words }: Field<Carried>): string => (short ?? words).zh
+
+/** An answer as a cell: options by their Chinese words, days as days. */
+export function cellOf({ type, options = {} }: Field<Carried>, value: unknown): Exclude<Cell, boolean> {
+  if (value === undefined) return null
+  if (type === 'day') return new Date(`${value as string}T00:00:00Z`)
+  if (type === 'yes/no') return value === true ? '是' : '否'
+  if (type === 'money') return Number(value) / 100
+  if (type === 'number') return Number(value)
+  if (type === 'spot' || type === 'outline') return groundAsText(value)
+  if (isMember(value)) return value.name
+  const chosen = [value].flat() as string[]
+  return chosen.map((one) => options[one]?.zh ?? one).join('、')
+}
+
+/** What a cell says, without what no database keeps: the null character, and halves of characters. */
+export function textIn(cell: Cell | undefined): string {
+  // Excel keeps fifteen digits of a number: a longer one is shown as damaged, and is taken for no identity or case number.
+  if (typeof cell === 'number' && Math.abs(cell) >= 1e15) return cell.toExponential(5).toUpperCase()
+  if (!(cell instanceof Date))
+    return String(cell ?? '')
+      .replaceAll('\0', '')
+      .replaceAll(/\p{Cs}/gu, '')
+      .trim()
+  if (Number.isNaN(cell.getTime())) return '?'
+  // A time without a day is one of 1899 to Excel.
+  return cell.getUTCFullYear() < 1900 ? cell.toISOString().slice(11, 16) : cell.toISOString().slice(0, 10)
+}
+
+/** Wide digits and signs as narrow ones, without spaces. */
+export const narrow = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
+
+/** A day as people write it: 2026-3-1, 2026/3/1, 2026.3.1, 2026年3月1日, 20260301, with a time behind it or without. What is no day stays as it is. */
+export function dayIn(text: string): string {
+  const plain = narrow(text.replace(/[\sT]+\d\d?:\d\d(:\d\d(\.\d+)?)?$/, ''))
+  // A day that is pasted into a column of text shows as Excel counts it.
+  if (/^[1-5]\d{4}(\.\d{1,10})?$/.test(plain))
+    return new Date(Date.UTC(1899, 11, 30 + Math.floor(Number(plain)))).toISOString().slice(0, 10)
+  const [, year, month = '', day = ''] =
+    /^(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?$/.exec(plain) ?? /^(\d{4})(\d\d)(\d\d)$/.exec(plain) ?? []
+  return year === undefined ? text : `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`
+}
+
+/** How people say that something has no last day. */
+export const noEnd = /^(|长期|长期有效|长期使用|永久|不限|无|[-—/]+)$/
+
+/** What a cell says as an answer. What cannot be read stays as it is, so that `amiss` says so. */
+export function answerIn({ type, telephone, options = {} }: Field<Carried>, text: string): unknown {
+  if (type === 'day') return dayIn(text)
+  if (telephone === true)
+    return narrow(text)
+      .replace(/^\((\d+)\)-?/, '$1-')
+      .replaceAll(/[—–]+/g, '-')
+  if (type === 'yes/no') return { 是: true, true: true, 否: false, false: false }[text.toLowerCase()] ?? text
+  if (type === 'number' || type === 'money') {
+    const number = Number(narrow(text).replaceAll(/,(?=\d{3}\b)/g, ''))
+    return !Number.isFinite(number) ? text : type === 'money' ? Math.round(number * 100) : number
+  }
+  if (type === 'spot' || type === 'outline') return groundIn(type, text)
+  const keyOf = (words: string) => Object.entries(options).find(([key, { zh, en }]) => [key, zh, en].includes(words))?.[0] ?? words
+  if (type === 'some of') return text.split(/[、,，;；/\n]/).flatMap((one) => (one.trim() === '' ? [] : [keyOf(one.trim())]))
+  return type === 'one of' ? keyOf(text) : text
+}
+
+export interface SheetRow {
+  /** As Excel numbers it. */
+  line: number
+  answers: Answers
+  unit: string
+  /** Absent where the sheet has no such column. */
+  until?: string | null
+  /** Absent where the sheet does not say. */
+  version?: number
+}
+
+/** A head as it is compared: people break it into lines, and mark with a star what must be filled in. */
+export const plainHead = (head: string): string => narrow(head).replaceAll('*', '').toLowerCase()
+
+/** So many rows may stand above the heads: a title, who filled it in and when. */
+const mostAbove = 20
+
+/**
+ * The rows of a sheet below the row that names the most columns; columns with other names are left out, empty rows too.
+ * @returns `asks`: the questions that have a column; `lacks`: columns of questions that must be answered and are not there
+ */
+export function answersIn(
+  fields: Form<Carried>,
+  sheet: readonly (readonly Cell[])[],
+): { rows: SheetRow[]; asks: string[]; lacks: string[]; unknown: string[] } {
+  const texts = sheet.map((row) => row.map(textIn))
+  const columnsIn = (row: readonly string[]) =>
+    Object.entries(fields).map(([key, field]) => {
+      const names = [headOf(field), field.words.zh, field.short?.en ?? field.words.en, field.words.en].map(plainHead)
+      return { key, field, at: row.findIndex((head) => names.includes(plainHead(head))) }
+    })
+  const named = texts.slice(0, mostAbove + 1).map((row) => columnsIn(row).filter(({ at }) => at >= 0).length)
+  const top = named.indexOf(Math.max(...named))
+  const heads = texts[top] ?? []
+  const columns = columnsIn(heads)
+  const placeOf = (name: string) => heads.findIndex((head) => plainHead(head) === plainHead(name))
+  const [unitAt, untilAt, versionAt] = [placeOf(unitHead), placeOf(untilHead), placeOf(versionHead)]
+  const rows = texts.flatMap((row, n): SheetRow[] => {
+    if (n <= top || row.every((text) => text === '')) return []
+    const answers = columns.flatMap(({ key, field, at }) => (row[at] ? [[key, answerIn(field, row[at])] as const] : []))
+    const [until = '', version = ''] = [row[untilAt], row[versionAt]]
+    return [
+      {
+        line: n + 1,
+        answers: Object.fromEntries(answers),
+        unit: row[unitAt] ?? '',
+        ...(untilAt < 0 ? {} : { until: noEnd.test(until) ? null : dayIn(until) }),
+        ...(/^\d{1,9}$/.test(version) ? { version: Number(version) } : {}),
+      },
+    ]
+  })
+  return {
+    rows,
+    asks: columns.flatMap(({ key, at }) => (at < 0 ? [] : [key])),
+    lacks: columns.flatMap(({ field, at }) => (at < 0 && field.optional !== true ? [headOf(field)] : [])),
+    unknown: heads.filter((head, at) => head !== '' && ![unitAt, untilAt, versionAt, ...columns.map((column) => column.at)].includes(at)),
+  }
+}
+
+/** One request holds 50,000 values at most, of which a corner of an outline is three, and 4 MB, of which a character is three bytes. */
+const most = { values: 30_000, characters: 1_000_000 }
+
+/** Rows in parts that one request can carry. */
+export function inParts(rows: readonly SheetRow[], mostRows: number): SheetRow[][] {
+  const parts: SheetRow[][] = []
+  let room = 0
+  for (const row of rows) {
+    const values = 1 + 1.5 * Object.values(row.answers).flat(2).length
+    const share = Math.max(values / most.values, JSON.stringify(row).length / most.characters)
+    if (share > room || parts.at(-1)?.length === mostRows) {
+      parts.push([])
+      room = 1
+    }
+    parts.at(-1)?.push(row)
+    room -= share
+  }
+  return parts
+}

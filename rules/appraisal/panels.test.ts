@@ -1,0 +1,122 @@
+/**
+ * Draws by chance: the panels are as asked, or it is true that there are none, as trying every way shows.
+ * Seen to fail: with conflicts ignored, without balance, and when a unit never tries a second panel.
+ */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { Dice } from '../seededRandom.ts'
+import { type DrawAsked, drawPanels, drawReplacement, type Expert, type Panel } from './panels.ts'
+
+const times = <T>(n: number, make: (n: number) => T) => Array.from({ length: n }, (_, each) => make(each))
+
+function problem(seed: string, size: { experts: number; units: number; panels: number; seats: number; conflicts: number }): DrawAsked {
+  const dice = new Dice(`problem ${seed}`)
+  const units = times(size.units, (n) => ({ id: `u${n}`, name: `单位${n}` }))
+  const experts = times(size.experts, (n) => ({
+    id: `e${n}`,
+    fields: ['PARTY', 'ENGINEERING'].filter(() => dice.permille(600)),
+    conflicts: units.map(({ id }) => id).filter(() => dice.permille(size.conflicts)),
+  }))
+  return {
+    seed,
+    units,
+    experts,
+    panels: size.panels,
+    seats: times(size.seats, (n) => (n > 1 ? null : dice.of(['PARTY', 'ENGINEERING', null]))),
+  }
+}
+
+const may = (expert: Expert | undefined, field: string | null | undefined, units: readonly string[]) =>
+  expert !== undefined && (field === null || expert.fields.includes(field ?? '')) && units.every((unit) => !expert.conflicts.includes(unit))
+
+const isBalanced = (loads: number[]) => Math.min(...loads) > 0 && Math.max(...loads) - Math.min(...loads) <= 1
+
+function areSound({ experts, units, seats, panels }: DrawAsked, drawn: Panel[]): boolean {
+  const expertOf = (id: string) => experts.find((each) => each.id === id)
+  return (
+    drawn.length === panels &&
+    isBalanced(drawn.map((panel) => panel.units.length)) &&
+    String(drawn.flatMap((panel) => panel.units).toSorted()) === String(units.map(({ id }) => id).toSorted()) &&
+    new Set(drawn.flatMap((panel) => panel.experts)).size === panels * seats.length &&
+    drawn.every((panel) => panel.experts.every((id, seat) => may(expertOf(id), seats[seat], panel.units)))
+  )
+}
+
+function byBruteForce({ experts, units, seats, panels }: DrawAsked): boolean {
+  return times(panels ** units.length, (way) => way).some((way) => {
+    const given = times(panels, (panel) => units.filter((_, n) => Math.floor(way / panels ** n) % panels === panel).map(({ id }) => id))
+    const seat = (n: number, left: readonly Expert[]): boolean =>
+      n === panels * seats.length ||
+      left.some(
+        (one) =>
+          may(one, seats[n % seats.length], given[Math.floor(n / seats.length)] ?? []) &&
+          seat(
+            n + 1,
+            left.filter((other) => other !== one),
+          ),
+      )
+    return isBalanced(given.map(({ length }) => length)) && seat(0, experts)
+  })
+}
+
+test('small draws are sound, or there is none', () => {
+  const seen = new Set<string>()
+  const judge = (seed: string) => {
+    const dice = new Dice(seed)
+    const [panels, seats] = [1 + dice.below(3), 1 + dice.below(2)]
+    const asked = problem(seed, { panels, seats, experts: panels * seats + dice.below(3), units: 2 + dice.below(4), conflicts: 250 })
+    const found = drawPanels(asked)
+    seen.add('panels' in found ? 'drawn' : found.obstacle.what)
+    return 'panels' in found ? areSound(asked, found.panels) : !byBruteForce(asked)
+  }
+  fc.assert(fc.property(fc.noShrink(fc.uuid()), judge), { numRuns: 3000 })
+  expect([...seen].toSorted()).toEqual(['CONFLICTS', 'EXPERTS', 'UNIT', 'UNITS', 'drawn'])
+})
+
+const bureau = { experts: 32, units: 16, panels: 6, seats: 5, conflicts: 100 }
+
+test('the bureau’s panels are drawn from 32 experts, the same from the same seed in whatever order they are listed', () => {
+  const drawn = times(100, (n) => {
+    const asked = problem(`seed ${n}`, bureau)
+    const found = drawPanels(asked)
+    expect('panels' in found && areSound(asked, found.panels)).toBe(true)
+    expect(drawPanels({ ...asked, experts: asked.experts.toReversed(), units: asked.units.toReversed() })).toEqual(found)
+    return found
+  })
+  // A published draw must be repeatable for ever.
+  expect(JSON.stringify(drawn[0]).slice(0, 80)).toMatchInlineSnapshot(
+    `"{"panels":[{"experts":["e1","e6","e31","e21","e27"],"units":["u0","u2","u4"]},{""`,
+  )
+})
+
+test('everybody has about the same chance', () => {
+  const asked = { ...problem('', { experts: 8, units: 4, panels: 2, seats: 2, conflicts: 0 }), seats: [null, null] }
+  const sat = times(2000, (n) => drawPanels({ ...asked, seed: `${n}` })).flatMap((found) => ('panels' in found ? found.panels : []))
+  const withFirst = sat.filter(({ units }) => units.includes('u0')).flatMap(({ experts }) => experts)
+  for (const { id } of asked.experts) expect(Math.abs(withFirst.filter((each) => each === id).length - 500)).toBeLessThan(70)
+})
+
+test('it says what is lacking, and does not call impossible what it only gave up on', () => {
+  const asked = problem('few', { ...bureau, conflicts: 0 })
+  const engineers = asked.experts.map((expert, n) => ({ ...expert, fields: n < 4 ? ['ENGINEERING'] : [] }))
+  const words = { ENGINEERING: { zh: '工程技术', en: 'Engineering' } }
+  expect(drawPanels({ ...asked, experts: engineers, seats: ['ENGINEERING', null] }, words)).toMatchObject({
+    sentence: { zh: '6个组共要6位熟悉工程技术的专家，现有4位。请再邀请至少2位，或者降低要求。' },
+  })
+  // Six who can only sit together, in a panel of five.
+  const others = asked.units.slice(2).map(({ id }) => id)
+  const apart = asked.experts.slice(0, 30).map((expert, n) => ({ ...expert, conflicts: n < 6 ? others : [] }))
+  const found = drawPanels({ ...asked, experts: apart, seats: times(5, () => null) })
+  expect(found).toMatchObject({ obstacle: { what: 'GAVE_UP' }, sentence: { zh: expect.stringContaining('不能断定') } })
+})
+
+test('a replacement has no conflict, and the field of the seat if anybody has', () => {
+  const experts = [
+    { id: 'brother', fields: ['PARTY'], conflicts: ['u'] },
+    { id: 'any', fields: [], conflicts: [] },
+    { id: 'knows', fields: ['PARTY'], conflicts: [] },
+  ]
+  expect(new Set(times(20, (n) => drawReplacement(`${n}`, experts, 'u', 'PARTY')))).toEqual(new Set(['knows']))
+  expect(drawReplacement('', experts.slice(0, 2), 'u', 'PARTY')).toBe('any')
+  expect(drawReplacement('', experts.slice(0, 1), 'u', null)).toBeUndefined()
+})

@@ -1,0 +1,197 @@
+/**
+ * The draw of panels 专家组抽签: the same seed and the same lists give the same panels on every machine, so anybody can repeat it.
+ *
+ * Units are given to panels one by one. After each, every seat must still be fillable by somebody who has its field and no conflict with the panel's
+ * units: a matching, which is exact. Where it is not, the unit tries the next panel, and then the unit before does.
+ */
+import { Dice } from '../seededRandom.ts'
+import type { Sentence } from '../rule.ts'
+
+export interface Expert {
+  id: string
+  fields: readonly string[]
+  /** The units on which they must not decide. */
+  conflicts: readonly string[]
+}
+
+/** The order of experts and of units does not matter. */
+export interface DrawAsked {
+  seed: string
+  experts: readonly Expert[]
+  units: readonly { id: string; name: string }[]
+  panels: number
+  /** One for each member of a panel: the field they must know, or null. */
+  seats: readonly (string | null)[]
+}
+
+export interface Panel {
+  /** In the order of `seats`. */
+  experts: string[]
+  units: string[]
+}
+
+export type DrawObstacle =
+  | { what: 'UNITS' }
+  /** Fewer experts than seats; of `fields`, where there are any. Not counted is who has conflicts with too many units to sit anywhere. */
+  | { what: 'EXPERTS'; fields: string[]; needed: number; have: number }
+  /** The same for the one panel of this unit. */
+  | { what: 'UNIT'; unitId: string; fields: string[]; needed: number; have: number }
+  /** Every way was tried. */
+  | { what: 'CONFLICTS' }
+  /** Not every way was tried: another seed may do it. */
+  | { what: 'GAVE_UP' }
+
+export type Drawn = { panels: Panel[] } | { obstacle: DrawObstacle; sentence: Sentence }
+
+/** How often a unit is tried on a panel before the search gives up. Part of the draw: with another number a seed may give other panels. */
+const tries = 2000
+
+/** Who holds each seat of each panel, one panel after the other. */
+type Seated = (Expert | undefined)[]
+
+const byId = <T extends { id: string }>(list: readonly T[]) => list.toSorted((a, b) => (a.id < b.id ? -1 : 1))
+const knows = (expert: Expert, field: string | null) => field === null || expert.fields.includes(field)
+const isFree = (expert: Expert, units: readonly string[]) => !expert.conflicts.some((unit) => units.includes(unit))
+
+/**
+ * Fills the empty seats, moving whoever sits if that helps.
+ * @returns where it cannot: seats that together have one candidate too few
+ */
+function fill(seated: Seated, experts: readonly Expert[], fits: (expert: Expert, seat: number) => boolean): number[] | undefined {
+  const take = (seat: number, seen: Set<number>): boolean => {
+    seen.add(seat)
+    const found =
+      experts.find((expert) => !seated.includes(expert) && fits(expert, seat)) ??
+      experts.find((expert) => !seen.has(seated.indexOf(expert)) && fits(expert, seat) && take(seated.indexOf(expert), seen))
+    if (found !== undefined) seated[seat] = found
+    return found !== undefined
+  }
+  for (const [seat, holder] of seated.entries()) {
+    const seen = new Set<number>()
+    if (holder === undefined && !take(seat, seen)) return [...seen]
+  }
+  return undefined
+}
+
+/** What these experts lack for so many panels, if anything. */
+function shortage(experts: readonly Expert[], seats: DrawAsked['seats'], panels: number) {
+  if (experts.length < seats.length * panels) return { fields: [], needed: seats.length * panels, have: experts.length }
+  const asked = Array.from({ length: panels }, () => seats.filter((field) => field !== null)).flat()
+  const stuck = fill(
+    asked.map(() => undefined),
+    experts,
+    (expert, seat) => knows(expert, asked[seat] ?? null),
+  )
+  if (stuck === undefined) return undefined
+  const fields = [...new Set(asked.filter((_, seat) => stuck.includes(seat)))].toSorted()
+  const have = experts.filter((expert) => fields.some((field) => knows(expert, field))).length
+  return { fields, needed: asked.filter((field) => fields.includes(field)).length, have }
+}
+
+function search({ panels, seats }: DrawAsked, experts: readonly Expert[], units: readonly string[]): Panel[] | DrawObstacle {
+  const given = Array.from({ length: panels }, (): string[] => [])
+  const [least, larger] = [Math.floor(units.length / panels), units.length % panels]
+  const fits = (expert: Expert, seat: number) =>
+    knows(expert, seats[seat % seats.length] ?? null) && isFree(expert, given[Math.floor(seat / seats.length)] ?? [])
+  let left = tries
+  const give = (next: number, before: Seated): Seated | undefined => {
+    const seated = before.map((expert, seat) => (expert !== undefined && fits(expert, seat) ? expert : undefined))
+    if (fill(seated, experts, fits) !== undefined) return undefined
+    const unit = units[next]
+    if (unit === undefined) return seated
+    const most = given.filter(({ length }) => length > least).length < larger ? least + 1 : least
+    // Panels that have no unit yet are all alike.
+    const open = given.filter((own, at) => own.length < most && (own.length > 0 || given[at - 1]?.length !== 0))
+    for (const own of open.toSorted((a, b) => a.length - b.length)) {
+      left -= 1
+      if (left < 0) return undefined
+      own.push(unit)
+      const found = give(next + 1, seated)
+      if (found !== undefined) return found
+      own.pop()
+    }
+    return undefined
+  }
+  const found = give(0, Array.from({ length: panels * seats.length }))
+  if (found === undefined) return { what: left < 0 ? 'GAVE_UP' : 'CONFLICTS' }
+  const ids = found.map((expert) => expert?.id ?? '')
+  return given.map((own, at) => ({ experts: ids.slice(at * seats.length, (at + 1) * seats.length), units: own.toSorted() }))
+}
+
+function draw(asked: DrawAsked): Panel[] | DrawObstacle {
+  const { panels, seats } = asked
+  if (asked.units.length < panels) return { what: 'UNITS' }
+  const dice = new Dice(asked.seed)
+  const units = dice.shuffled(byId(asked.units)).map(({ id }) => id)
+  const experts = dice
+    .shuffled(byId(asked.experts))
+    .filter((expert) => units.filter((unit) => isFree(expert, [unit])).length >= Math.floor(units.length / panels))
+  const lacking = shortage(experts, seats, panels)
+  if (lacking !== undefined) return { what: 'EXPERTS', ...lacking }
+  const freeOf = (unit: string) => asked.experts.filter((expert) => isFree(expert, [unit]))
+  for (const unitId of units.toSorted()) {
+    const short = shortage(freeOf(unitId), seats, 1)
+    if (short !== undefined) return { what: 'UNIT', unitId, ...short }
+  }
+  // Units with few to choose from come first: what is going to fail then fails early.
+  const choice = new Map(units.map((unit) => [unit, freeOf(unit).length]))
+  const tight = (unit: string) => Math.min(choice.get(unit) ?? 0, Math.ceil(experts.length * 0.75))
+  return search(
+    asked,
+    experts,
+    units.toSorted((a, b) => tight(a) - tight(b)),
+  )
+}
+
+/**
+ * Panels whose numbers of units differ by one at most, with nobody in two of them and nobody who has a conflict with a unit of theirs; or why not.
+ * @param fieldWords what people call each field
+ */
+export function drawPanels(asked: DrawAsked, fieldWords: Readonly<Record<string, Sentence>> = {}): Drawn {
+  const found = draw(asked)
+  return Array.isArray(found) ? { panels: found } : { obstacle: found, sentence: inWords(found, asked, fieldWords) }
+}
+
+function inWords(obstacle: DrawObstacle, { panels, units, experts }: DrawAsked, words: Readonly<Record<string, Sentence>>): Sentence {
+  if (obstacle.what === 'UNITS')
+    return {
+      zh: `只有${units.length}个单位，分不到${panels}个组。请减少组数。`,
+      en: `${units.length} units cannot be shared among ${panels} panels. Ask for fewer panels.`,
+    }
+  if (obstacle.what === 'CONFLICTS')
+    return {
+      zh: '每种分法都试过了，总有一个组凑不齐不用回避的专家。请再邀请专家，或者减少每组人数。',
+      en: 'Every way of sharing the units was tried: some panel always lacks experts without a conflict. Invite more, or make panels smaller.',
+    }
+  if (obstacle.what === 'GAVE_UP')
+    return {
+      zh: `试了${tries}次还没有找到分法，但不能断定没有。请再抽一次，或者再邀请几位专家。`,
+      en: `${tries} tries found no way, which does not prove that there is none. Draw again, or invite a few more experts.`,
+    }
+  const { fields, needed, have } = obstacle
+  const named = (language: 'zh' | 'en') => fields.map((field) => words[field]?.[language] ?? field)
+  const who =
+    fields.length === 0
+      ? { zh: '专家', en: 'experts' }
+      : { zh: `熟悉${named('zh').join('或')}的专家`, en: `experts in ${named('en').join(' or ')}` }
+  const more = { zh: `请再邀请至少${needed - have}位`, en: `Invite at least ${needed - have} more` }
+  if (obstacle.what === 'UNIT') {
+    const name = units.find(({ id }) => id === obstacle.unitId)?.name
+    return {
+      zh: `考核${name}要${needed}位${who.zh}，不用回避的只有${have}位。${more.zh}与它无关的。`,
+      en: `${name} needs ${needed} ${who.en}, and only ${have} have no conflict with it. ${more.en} who have none.`,
+    }
+  }
+  const barred = experts.filter((expert) => fields.length === 0 || fields.some((field) => knows(expert, field))).length - have
+  const aside = barred === 0 ? undefined : { zh: `（另有${barred}位要回避的单位太多）`, en: ` (${barred} others have too many conflicts)` }
+  return {
+    zh: `${panels}个组共要${needed}位${who.zh}，现有${have}位${aside?.zh ?? ''}。${more.zh}，或者降低要求。`,
+    en: `${panels} panels need ${needed} ${who.en}, and there are ${have}${aside?.en ?? ''}. ${more.en}, or ask for less.`,
+  }
+}
+
+/** Who takes a seat that was left, by lot among those without a conflict with the unit; one who knows the seat's field if there is one. */
+export function drawReplacement(seed: string, experts: readonly Expert[], unitId: string, field: string | null): string | undefined {
+  const able = new Dice(seed).shuffled(byId(experts)).filter((expert) => isFree(expert, [unitId]))
+  return (able.find((expert) => knows(expert, field)) ?? able[0])?.id
+}

@@ -1,0 +1,225 @@
+/**
+ * The arithmetic of an assessment against another that is written differently: exact fractions of BigInt, in points and not in hundredths, with the numbers
+ * of ASSESS-DROP and ASSESS-PANEL written out. And sums that were worked by hand.
+ *
+ * Seen to fail: with the mean rounded down, and with `>` for `>=` at a band.
+ */
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { everywhere } from '../rule.ts'
+import { type Band, bandNames, type Marks, type Measured, panelMean, reckon, type Scale, standsOut, type Weighed } from './scoring.ts'
+
+const when = { ...everywhere, on: '2026-12-31' }
+
+type Fraction = readonly [above: bigint, below: bigint]
+const of = (hundredths: number): Fraction => [BigInt(hundredths), 100n]
+const [nought, hundred] = [of(0), of(10_000)]
+const plus = ([a, b]: Fraction, [c, d]: Fraction): Fraction => [a * d + c * b, b * d]
+const minus = (x: Fraction, [c, d]: Fraction): Fraction => plus(x, [-c, d])
+const times = ([a, b]: Fraction, [c, d]: Fraction): Fraction => [a * c, b * d]
+const over = (x: Fraction, [c, d]: Fraction): Fraction => times(x, [d, c])
+const isLess = (x: Fraction, y: Fraction) => minus(x, y)[0] < 0n
+const least = (x: Fraction, y: Fraction) => (isLess(y, x) ? y : x)
+const most = (x: Fraction, y: Fraction) => (isLess(x, y) ? y : x)
+const total = (all: readonly Fraction[]) => all.reduce(plus, nought)
+/** To two decimals, by what is left over. */
+const rounded = ([a, b]: Fraction): Fraction => [(a * 100n) / b + (((a * 100n) % b) * 2n >= b ? 1n : 0n), 100n]
+const inHundredths = ([a, b]: Fraction) => Number((a * 100n) / b)
+
+function exactMean(marks: readonly Fraction[]): Fraction {
+  if (marks.length < 5) return rounded(over(total(marks), [BigInt(marks.length), 1n]))
+  return rounded(over(minus(total(marks), plus(marks.reduce(least), marks.reduce(most))), [BigInt(marks.length - 2), 1n]))
+}
+
+function exactly({ indicators, bands, caps }: Scale, measured: Measured, scores: readonly Marks[]) {
+  const sums = { weight: nought, earned: nought, DEDUCTION: nought, BONUS: nought }
+  const lines: Record<string, number | null> = {}
+  const barred = new Set<Band>()
+  let isWhole = true
+  for (const { code, kind, weight, atMost = 'POOR' } of indicators) {
+    const found = measured[code] ?? null
+    if (kind === 'GROUP') continue
+    if (kind === 'VETO') {
+      lines[code] = 0
+      if (found === 1) for (const band of bandNames.slice(0, bandNames.indexOf(atMost))) barred.add(band)
+    } else if (kind === 'DEDUCTION' || kind === 'BONUS') {
+      const given = most(nought, least(of(found ?? 0), of(weight)))
+      sums[kind] = plus(sums[kind], given)
+      lines[code] = inHundredths(kind === 'BONUS' ? given : minus(nought, given))
+    } else {
+      const marks = scores.length < 3 ? [] : scores.flatMap(({ [code]: mark }) => (mark === undefined ? [] : [of(mark)]))
+      if (kind === 'RUBRIC' && marks.length < 3) isWhole = false
+      const ofRecords = found === null ? null : most(nought, least(of(found), hundred))
+      const share = kind === 'RECORDS' ? ofRecords : marks.length === 0 ? null : exactMean(marks)
+      const earned = share && rounded(over(times(of(weight), share), hundred))
+      lines[code] = earned && inHundredths(earned)
+      if (earned !== null) Object.assign(sums, { weight: plus(sums.weight, of(weight)), earned: plus(sums.earned, earned) })
+    }
+  }
+  if (sums.weight[0] === 0n) return { lines, total: null, band: null, isWhole: false }
+  const base = rounded(times(over(sums.earned, sums.weight), hundred))
+  const all = most(nought, least(hundred, plus(minus(base, least(sums.DEDUCTION, of(caps.deductions))), least(sums.BONUS, of(caps.bonus)))))
+  const band = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).find((each) => !barred.has(each) && !isLess(all, of(bands[each]))) ?? 'POOR'
+  return { lines, total: inHundredths(all), band, isWhole }
+}
+
+/** Round numbers meet halves and the edges of bands far more often than any would. */
+const upTo = (max: number) =>
+  fc.oneof(
+    fc.integer({ min: 0, max }),
+    fc.integer({ min: 0, max: max / 50 }).map((n) => n * 50),
+    fc.constantFrom(0, 1, max - 1, max),
+  )
+const kinds = fc.constantFrom<Weighed['kind']>('GROUP', 'RECORDS', 'RECORDS', 'RUBRIC', 'RUBRIC', 'DEDUCTION', 'BONUS', 'VETO')
+/** Also what a formula should never give. */
+const foundOf = (kind: Weighed['kind']) =>
+  kind === 'VETO' ? fc.constantFrom(0, 1) : fc.oneof({ weight: 9, arbitrary: upTo(10_000) }, fc.constantFrom(-1, 10_001))
+/** An indicator, what was found for it or not, and the marks of up to nine experts, some missing. */
+const row = kinds.chain((kind) =>
+  fc.record({
+    kind: fc.constant(kind),
+    weight: upTo(5000),
+    atMost: fc.constantFrom(undefined, ...bandNames),
+    found: fc.option(foundOf(kind), { freq: 6 }),
+    marks: fc.array(fc.option(upTo(10_000), { freq: 20 }), { minLength: 9, maxLength: 9 }),
+  }),
+)
+const units = fc
+  .record({
+    rows: fc.array(row, { minLength: 1, maxLength: 12, size: 'max' }),
+    experts: fc.integer({ min: 0, max: 9 }),
+    edges: fc.tuple(upTo(10_000), upTo(10_000), upTo(10_000)),
+    caps: fc.record({ deductions: upTo(3000), bonus: upTo(3000) }),
+  })
+  .map(({ rows, experts, edges, caps }) => {
+    const [AVERAGE = 0, FAIRLY_GOOD = 0, GOOD = 0] = edges.toSorted((a, b) => a - b)
+    const indicators = rows.map(({ kind, weight, atMost }, n) => ({ code: `K${n}`, kind, weight, atMost }))
+    const scores = Array.from({ length: experts }, (_, expert): Marks =>
+      Object.fromEntries(rows.flatMap(({ marks: { [expert]: mark } }, n) => (typeof mark === 'number' ? [[`K${n}`, mark]] : []))),
+    )
+    const measured: Measured = Object.fromEntries(rows.map(({ found }, n) => [`K${n}`, found]))
+    return { scale: { indicators, bands: { GOOD, FAIRLY_GOOD, AVERAGE }, caps }, measured, scores }
+  })
+const often = { numRuns: 300 }
+const placeOf = (band: Band | null) => bandNames.indexOf(band ?? 'POOR')
+
+describe('whatever the scheme, the records and the panel:', () => {
+  test('each line, the total and the band are those of exact fractions', () => {
+    const holds = fc.property(units, ({ scale, measured, scores }) => {
+      const { lines, total: all, band, isWhole } = reckon(scale, measured, scores, when)
+      const byCode = Object.fromEntries(lines.map(({ code, points }) => [code, points]))
+      expect({ lines: byCode, total: all, band, isWhole }).toEqual(exactly(scale, measured, scores))
+    })
+    fc.assert(holds, { numRuns: 2000 })
+  })
+
+  test('the order of the experts changes nothing, not even a sentence', () => {
+    const shuffled = units.chain((unit) => fc.tuple(fc.constant(unit), fc.shuffledSubarray(unit.scores, { minLength: unit.scores.length })))
+    const holds = fc.property(shuffled, ([{ scale, measured, scores }, others]) => {
+      expect(reckon(scale, measured, others, when)).toEqual(reckon(scale, measured, scores, when))
+    })
+    fc.assert(holds, often)
+  })
+
+  test('an indicator that does not apply is as if it were not there', () => {
+    const holds = fc.property(units, upTo(5000), ({ scale, measured, scores }, weight) => {
+      const indicators = [...scale.indicators, { code: 'X', kind: 'RECORDS' as const, weight }]
+      const { lines: _lines, ...others } = reckon(scale, measured, scores, when)
+      expect(reckon({ ...scale, indicators }, { ...measured, X: null }, scores, when)).toMatchObject(others)
+    })
+    fc.assert(holds, often)
+  })
+
+  test('a veto takes no points, and leaves the worse of two bands', () => {
+    const holds = fc.property(units, fc.constantFrom(...bandNames), ({ scale, measured, scores }, atMost) => {
+      const indicators = [...scale.indicators, { code: 'X', kind: 'VETO' as const, weight: 0, atMost }]
+      const [without, vetoed] = [
+        reckon(scale, measured, scores, when),
+        reckon({ ...scale, indicators }, { ...measured, X: 1 }, scores, when),
+      ]
+      expect([vetoed.total, placeOf(vetoed.band)]).toEqual([without.total, Math.max(placeOf(without.band), placeOf(atMost))])
+    })
+    fc.assert(holds, often)
+  })
+
+  test('a band begins at its number, and not a hundredth before', () => {
+    const holds = fc.property(units, ({ scale, measured, scores }) => {
+      const { total: all, vetoes } = reckon(scale, measured, scores, when)
+      const from = (GOOD: number) => reckon({ ...scale, bands: { GOOD, FAIRLY_GOOD: 0, AVERAGE: 0 } }, measured, scores, when).band
+      fc.pre(all !== null && vetoes.length === 0)
+      expect([from(all ?? 0), from((all ?? 0) + 1)]).toEqual(['GOOD', 'FAIRLY_GOOD'])
+    })
+    fc.assert(holds, often)
+  })
+
+  test('a higher mark never costs a unit anything', () => {
+    const holds = fc.property(units, upTo(10_000), ({ scale, measured, scores }, more) => {
+      const raise = (marks: Marks) => Object.fromEntries(Object.entries(marks).map(([code, mark]) => [code, Math.min(mark + more, 10_000)]))
+      const higher = scores.map((marks, n) => (n === 0 ? raise(marks) : marks))
+      expect(reckon(scale, measured, higher, when).total ?? 0).toBeGreaterThanOrEqual(reckon(scale, measured, scores, when).total ?? 0)
+    })
+    fc.assert(holds, often)
+  })
+
+  test('from five marks on, no single expert moves the mean beyond what the others gave', () => {
+    const holds = fc.property(fc.array(upTo(10_000), { minLength: 4, maxLength: 8 }), upTo(10_000), (others, mark) => {
+      const { mean } = panelMean([mark, ...others], when)
+      expect(Math.min(...others) <= mean && mean <= Math.max(...others)).toBe(true)
+    })
+    fc.assert(holds, often)
+  })
+
+  test('a mark stands out when it lies 10 points and more than two standard deviations from the others', () => {
+    const holds = fc.property(fc.array(upTo(10_000), { minLength: 2, maxLength: 8 }), upTo(10_000), (others, mark) => {
+      const mean = over(total(others.map(of)), [BigInt(others.length), 1n])
+      const squared = (each: number) => times(minus(of(each), mean), minus(of(each), mean))
+      const variance = over(total(others.map(squared)), [BigInt(others.length - 1), 1n])
+      expect(standsOut(mark, others, when)).toBe(!isLess(squared(mark), hundred) && isLess(times([4n, 1n], variance), squared(mark)))
+    })
+    fc.assert(holds, often)
+  })
+})
+
+describe('worked by hand:', () => {
+  test.each([
+    [[8000, 8500, 9100], 8533], // 256 ÷ 3 = 85.333…
+    [[8000, 8000, 8001, 8001], 8001], // 80.005, half up
+    [[0, 8000, 8500, 9000, 10_000], 8500], // without 0 and 100
+    [[9000, 9000, 9000, 9000, 6000], 9000], // of four highest one is dropped
+    [[7000, 8001, 8002, 8003, 8004, 9900], 8003], // 80.025, half up
+  ])('the mean of %j is %i', (marks, mean) => {
+    expect(panelMean(marks, when).mean).toBe(mean)
+  })
+
+  const scale: Scale = {
+    indicators: [
+      { code: 'A', kind: 'RECORDS', weight: 2500 },
+      { code: 'B', kind: 'RECORDS', weight: 1500 },
+      { code: 'C', kind: 'RUBRIC', weight: 6000 },
+      { code: 'D', kind: 'DEDUCTION', weight: 400 },
+      { code: 'E', kind: 'DEDUCTION', weight: 400 },
+      { code: 'F', kind: 'BONUS', weight: 300 },
+      { code: 'G', kind: 'VETO', weight: 0, atMost: 'AVERAGE' },
+    ],
+    bands: { GOOD: 9000, FAIRLY_GOOD: 8000, AVERAGE: 6000 },
+    caps: { deductions: 500, bonus: 200 },
+  }
+  const panel = [8000, 8500, 9100].map((C) => ({ C }))
+
+  test('25 × 91.66 % = 22.915 is 22.92; 15; 60 × 85.33 % = 51.198 is 51.2: 89.12 is not yet good', () => {
+    expect(reckon(scale, { A: 9166, B: 10_000 }, panel, when)).toMatchObject({ total: 8912, band: 'FAIRLY_GOOD', isWhole: true })
+  })
+
+  test('where B does not apply, 74.12 of 85 are 87.2; deductions of 4 and 3 are 5, a bonus of 3 is 2; and the sentence says so', () => {
+    const { total: all, band, sentence } = reckon(scale, { A: 9166, B: null, D: 600, E: 300, F: 300, G: 1 }, panel, when)
+    expect([all, band, sentence.zh]).toEqual([
+      8420,
+      'AVERAGE',
+      '计入的指标共85分，得74.12分，折合74.12÷85×100＝87.2分，扣分合计7分，最多扣5分，加分合计3分，最多加2分，总分84.2分，有一票否决事项，等次受限。',
+    ])
+  })
+
+  test('two experts make no result', () => {
+    expect(reckon(scale, { A: 10_000, B: 5000 }, panel.slice(1), when)).toMatchObject({ total: 8125, isWhole: false })
+  })
+})

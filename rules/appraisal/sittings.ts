@@ -1,0 +1,156 @@
+/**
+ * The days of an assessment: when sessions can begin, and what is wrong with a schedule.
+ * Moments are milliseconds since 1970; times of day are those of Asia/Shanghai on every device.
+ */
+import { worksOn } from '../calendar.ts'
+import { dayInWords, dayOf } from '../dates.ts'
+import type { Sentence } from '../rule.ts'
+
+/** What the office lays down. Lengths are minutes. */
+export interface Frame {
+  days: readonly string[]
+  /** `08:30` to `12:00`, `14:00` to `17:30`, in their order: between them is lunch. */
+  hours: readonly { from: string; until: string }[]
+  /** The panel reads the evidence, then talks with the unit; after both it has a pause, and so has the room. */
+  reading: number
+  talk: number
+  pause: number
+  /** Rooms of the command centre, numbered from 1. */
+  rooms: number
+}
+
+/** A unit or an expert. */
+export interface Party {
+  id: string
+  name: string
+  away: readonly { from: number; until: number }[]
+}
+
+/** A session that has its room and the moment at which reading begins. */
+export interface Placed {
+  unitId: string
+  room: number
+  start: number
+}
+
+/** Everything that a schedule is judged by. */
+export interface Circumstances extends Frame {
+  /** Six digits, for days of rest that are local. */
+  county: string
+  units: readonly (Party & { panel: number; experts: readonly string[] })[]
+  experts: readonly Party[]
+}
+
+type Spans = readonly { from: string; until: string }[]
+
+/** The same from what the platform shows, where moments are texts. */
+export function scheduleAround(
+  frame: Frame,
+  county: string,
+  units: readonly {
+    unitId: string
+    name: string
+    panel: number | null
+    away: Spans
+    seats: readonly { accountId: string; recused: boolean }[]
+  }[],
+  experts: readonly { accountId: string; name: string; away: Spans }[],
+): Circumstances {
+  const spans = (away: Spans) => away.map(({ from, until }) => ({ from: Date.parse(from), until: Date.parse(until) }))
+  return {
+    ...frame,
+    county,
+    units: units.map(({ unitId, name, panel, away, seats }) => ({
+      id: unitId,
+      name,
+      panel: panel ?? 0,
+      away: spans(away),
+      experts: seats.flatMap(({ accountId, recused }) => (recused ? [] : accountId)),
+    })),
+    experts: experts.map(({ accountId, name, away }) => ({ id: accountId, name, away: spans(away) })),
+  }
+}
+
+export interface ScheduleClash {
+  what: 'DAY' | 'HOURS' | 'NO_ROOM' | 'UNIT_AWAY' | 'EXPERT_AWAY' | 'ROOM' | 'PANEL'
+  unitIds: string[]
+  sentence: Sentence
+}
+
+export const minute = 60_000
+
+/** `09:05` in Asia/Shanghai. */
+export const clockOf = (moment: string | number): string => new Date(new Date(moment).getTime() + 480 * minute).toISOString().slice(11, 16)
+
+/** Milliseconds of a day and a time of Asia/Shanghai. */
+export const momentOn = (day: string, clock: string): number => Date.parse(`${day}T${clock}:00+08:00`)
+
+/** The moments at which sessions begin, as closely as lengths and pauses allow. */
+export function startsOf({ days, hours, reading, talk, pause }: Frame, county: string): number[] {
+  const starts: number[] = []
+  const length = (reading + talk) * minute
+  let free = 0
+  for (const day of days.toSorted().filter((each) => worksOn(each, county)))
+    for (const { from, until } of hours)
+      for (let start = Math.max(free, momentOn(day, from)); start + length <= momentOn(day, until); start = free) {
+        starts.push(start)
+        free = start + length + pause * minute
+      }
+  return starts
+}
+
+const isAway = ({ away }: Party, from: number, until: number) => away.some((span) => span.from < until && from < span.until)
+
+/** Who cannot be at a session that begins then. The unit is not needed while the panel reads. */
+export function awayAt({ experts, reading, talk }: Circumstances, unit: Circumstances['units'][number], start: number): Party[] {
+  const end = start + (reading + talk) * minute
+  const missing = experts.filter((expert) => expert.away.length > 0 && unit.experts.includes(expert.id) && isAway(expert, start, end))
+  return isAway(unit, start + reading * minute, end) ? [unit, ...missing] : missing
+}
+
+/** Would one of two sessions begin before the other and its pause are over? */
+export const areTooClose = ({ reading, talk, pause }: Frame, a: number, b: number): boolean =>
+  Math.abs(a - b) < (reading + talk + pause) * minute
+
+function ofOne(around: Circumstances, unit: Circumstances['units'][number], { room, start: from }: Placed): ScheduleClash[] {
+  const found: ScheduleClash[] = []
+  const add = (what: ScheduleClash['what'], zh: string, en: string) => found.push({ what, unitIds: [unit.id], sentence: { zh, en } })
+  const until = from + (around.reading + around.talk) * minute
+  const [day, span] = [dayOf(new Date(from)), `${clockOf(from)}–${clockOf(until)}`]
+  if (!worksOn(day, around.county)) add('DAY', `${dayInWords(day).zh}不是工作日。`, `${dayInWords(day).en} is no working day.`)
+  else if (!around.days.includes(day)) add('DAY', `${dayInWords(day).zh}不是考核日。`, `${dayInWords(day).en} is no day of the assessment.`)
+  if (!around.hours.some((part) => momentOn(day, part.from) <= from && until <= momentOn(day, part.until)))
+    add('HOURS', `${unit.name}的场次（${span}）超出了工作时间。`, `The session of ${unit.name} (${span}) lies outside working hours.`)
+  if (room < 1 || room > around.rooms) add('NO_ROOM', `没有${room}号考核室。`, `There is no room ${room}.`)
+  for (const party of awayAt(around, unit, from))
+    add(party === unit ? 'UNIT_AWAY' : 'EXPERT_AWAY', `${party.name}在${span}另有安排。`, `${party.name} is not free at ${span}.`)
+  return found
+}
+
+/** Everything that is wrong with these sessions, wherever they were put. */
+export function clashes(around: Circumstances, sessions: readonly Placed[]): ScheduleClash[] {
+  const all = sessions.flatMap((placed) => around.units.filter(({ id }) => id === placed.unitId).map((unit) => ({ ...placed, unit })))
+  const found = all.flatMap((each) => ofOne(around, each.unit, each))
+  for (const [at, a] of all.entries())
+    for (const b of all.slice(at + 1).filter(({ start }) => areTooClose(around, a.start, start))) {
+      const zh = `${a.unit.name}（${clockOf(a.start)}）和${b.unit.name}（${clockOf(b.start)}）`
+      const en = `${a.unit.name} (${clockOf(a.start)}) and ${b.unit.name} (${clockOf(b.start)})`
+      const both = (what: 'ROOM' | 'PANEL', who: Sentence) =>
+        found.push({
+          what,
+          unitIds: [a.unitId, b.unitId],
+          sentence: {
+            zh: `${who.zh}排了${zh}，连同${around.pause}分钟休息，时间重叠。`,
+            en: `${who.en} has ${en}, which overlap with the pause of ${around.pause} minutes.`,
+          },
+        })
+      if (a.room === b.room) both('ROOM', { zh: `${a.room}号考核室`, en: `Room ${a.room}` })
+      if (a.unit.panel === b.unit.panel) both('PANEL', { zh: `第${a.unit.panel}组`, en: `Panel ${a.unit.panel}` })
+    }
+  return found
+}
+
+/** The time of experts: for each session its minutes, once for everybody who sits in it. Hours have one decimal, half up. */
+export function expertHours(sessions: readonly { minutes: number; experts: number }[]): number {
+  return Math.round(sessions.reduce((sum, { minutes, experts }) => sum + minutes * experts, 0) / 6) / 10
+}

@@ -1,0 +1,68 @@
+/** 选拔任用: the decision of a committee, and the days of an appointment. With moves.ts this is the door `#rules/appointment`, which only the intranet enters. */
+import '../intranet.ts'
+import { addWorkingDays } from '../calendar.ts'
+import { said } from '../cite.ts'
+import { addDays, addYears } from '../dates.ts'
+import { dated, type Deadline, deadline } from '../deadlines.ts'
+import { cadreQuorum, resolution } from '../party-life/quorum.ts'
+import { count, type Sentence, type When } from '../rule.ts'
+
+export { type Finding, findingsOf, type Holder, kinInLine, type Move, type Seat } from './moves.ts'
+
+/** Whoever stands aside is one of the `members`, and gives no vote: they are not counted as present. */
+export interface Votes {
+  members: number
+  agree: number
+  disagree: number
+  /** 缓议. */
+  defer: number
+}
+
+/** What has not passed is put off as long as those who want to wait could still carry it. */
+export function decisionOn(
+  { members, agree, disagree, defer }: Votes,
+  when: When,
+): { outcome: 'INVALID' | 'PASSED' | 'DEFERRED' | 'REJECTED'; sentence: Sentence } {
+  const quorum = cadreQuorum({ eligible: members, present: agree + disagree + defer }, when)
+  if (!quorum.met) return { outcome: 'INVALID', sentence: quorum.sentence }
+  const { met, need } = resolution({ eligible: members, agree, kind: 'CADRE' }, when)
+  const outcome = met ? 'PASSED' : agree + defer >= need ? 'DEFERRED' : 'REJECTED'
+  const [zh, en] = { PASSED: ['通过', 'passed'], DEFERRED: ['暂缓', 'put off'], REJECTED: ['没有通过', 'not passed'] }[outcome]
+  const { sentence } = said('CADRE-QUORUM', when, {
+    zh: `应到会${members}人，到会表决${quorum.present}人（须有${quorum.need}人）；同意${agree}票（须有${need}票），不同意${disagree}票，缓议${defer}票：${zh}`,
+    en: `${quorum.present} of ${members} voted (${quorum.need} are needed); ${agree} agree (${need} are needed), ${disagree} disagree, ${defer} want to wait: ${en}`,
+  })
+  return { outcome, sentence }
+}
+
+/** Last day on which a recommendation holds. @param at the county */
+export function recommendedUntil(on: string, at: string): Deadline {
+  const years = count('CADRE-RECOMMEND-VALID', 'years', { on, at })
+  const day = addDays(addYears(on, years), -1)
+  return deadline('CADRE-RECOMMEND-VALID', { on, at }, day, {
+    zh: `${dated(on).zh}民主推荐，结果${years}年内有效，到${dated(day).zh}`,
+    en: `Recommended on ${dated(on).en}: it holds for ${years} year, until ${dated(day).en}`,
+  })
+}
+
+export const noticeDays = (on: string, at: string): number => count('CADRE-PUBLICITY', 'workingDays', { on, at })
+
+/** Last day of a public notice. The day on which it goes up is no whole day, and does not count. */
+export function noticeUntil(on: string, at: string): Deadline {
+  const days = noticeDays(on, at)
+  const day = addWorkingDays(on, days, at)
+  return deadline('CADRE-PUBLICITY', { on, at }, day, {
+    zh: `${dated(on).zh}公开，从次日起公示${days}个工作日，到${dated(day).zh}`,
+    en: `Public since ${dated(on).en}: ${days} working days from the next day, until ${dated(day).en}`,
+  })
+}
+
+/** Last day of the probation in an office that was taken on this day. */
+export function onTrialUntil(on: string, at: string): Deadline {
+  const years = count('CADRE-PROBATION', 'years', { on, at })
+  const day = addDays(addYears(on, years), -1)
+  return deadline('CADRE-PROBATION', { on, at }, day, {
+    zh: `${dated(on).zh}任职，试用期${years}年，到${dated(day).zh}`,
+    en: `In office since ${dated(on).en}: ${years} year of probation, until ${dated(day).en}`,
+  })
+}

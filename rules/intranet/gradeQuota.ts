@@ -1,0 +1,96 @@
+/** 职级职数: how many of a unit may hold which grades. The law says “no more than” and nothing of fractions, so each line is rounded down, and a share of it again. */
+import type { Grade } from './gradeNames.ts'
+import { rule, type Sentence, type When } from '../rule.ts'
+
+/** Townships count as their county does. */
+export type Tier = 'PROVINCE' | 'PREFECTURE' | 'COUNTY'
+
+interface QuotaLine {
+  words: Sentence
+  grades: readonly Grade[]
+  most: number
+  held: number
+  /** 47×10%＝4.7，取4 */
+  sum: Sentence
+  ruleId: string
+}
+
+const groups = {
+  inspectors: ['一、二级巡视员', 'Inspectors', 'INSPECTOR_1', 'INSPECTOR_2'],
+  inspector1: ['其中一级巡视员', 'of these, first grade', 'INSPECTOR_1'],
+  researchers: ['一至四级调研员', 'Researchers', 'RESEARCHER_1', 'RESEARCHER_2', 'RESEARCHER_3', 'RESEARCHER_4'],
+  researchers12: ['其中一、二级调研员', 'of these, first and second grade', 'RESEARCHER_1', 'RESEARCHER_2'],
+  researcher1: ['其中一级调研员', 'of these, first grade', 'RESEARCHER_1'],
+  researcher2: ['二级调研员', 'Researchers, second grade', 'RESEARCHER_2'],
+  researchers34: ['三、四级调研员', 'Researchers, third and fourth grade', 'RESEARCHER_3', 'RESEARCHER_4'],
+  researcher3: ['其中三级调研员', 'of these, third grade', 'RESEARCHER_3'],
+  principals: ['一至四级主任科员', 'Principal clerks', 'PRINCIPAL_1', 'PRINCIPAL_2', 'PRINCIPAL_3', 'PRINCIPAL_4'],
+  principals12: ['其中一、二级主任科员', 'of these, first and second grade', 'PRINCIPAL_1', 'PRINCIPAL_2'],
+} as const
+
+/** A share of the unit's positions or, with `ofLast`, of the line before. */
+type Share = readonly [group: keyof typeof groups, ruleId: string, name: string, ofLast?: true]
+
+const upperPrincipals: Share = ['principals12', 'CS-RATIO-PRINCIPAL', 'max', true]
+const shares: Record<Tier, readonly Share[]> = {
+  PROVINCE: [
+    ['inspectors', 'CS-RATIO-PROVINCE', '1-2级巡视员'],
+    ['inspector1', 'CS-RATIO-PROVINCE', '一级占1-2级', true],
+    ['researchers', 'CS-RATIO-PROVINCE', '1-4调研员'],
+  ],
+  PREFECTURE: [
+    ['researchers', 'CS-RATIO-CITY', '1-4调研员'],
+    ['researchers12', 'CS-RATIO-CITY', '1-2级占1-4级', true],
+    ['researcher1', 'CS-RATIO-CITY', '一级占1-2级', true],
+    ['principals', 'CS-RATIO-CITY', '1-4主任科员'],
+    upperPrincipals,
+  ],
+  COUNTY: [
+    ['researcher2', 'CS-RATIO-COUNTY', '二级调研员'],
+    ['researchers34', 'CS-RATIO-COUNTY', '3-4级调研员'],
+    ['researcher3', 'CS-RATIO-COUNTY', '三级占3-4级', true],
+    ['principals', 'CS-RATIO-COUNTY', '1-4主任科员'],
+    upperPrincipals,
+  ],
+}
+
+/** A share that a rule states, of so many, rounded down. In whole numbers: 0.29 × 100 is not 29 to a computer. */
+export function shareOf(whole: number, ruleId: string, name: string, when: When): { most: number; sum: Sentence } {
+  const parts = Math.round(Number(rule(ruleId, when).params[name]) * 10_000)
+  const exact = (whole * parts) / 10_000
+  const most = Math.floor(exact)
+  const [zh, en] = [`${whole}×${parts / 100}%＝${exact}`, `${whole} × ${parts / 100} % = ${exact}`]
+  return { most, sum: most === exact ? { zh, en } : { zh: `${zh}，取${most}`, en: `${en}, so ${most}` } }
+}
+
+/** @param positions 综合管理类职位数 @param held the grade of each who holds one there */
+export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], when: When): QuotaLine[] {
+  const lines: QuotaLine[] = []
+  for (const [group, ruleId, name, ofLast] of shares[tier]) {
+    const [zh, en, ...grades]: readonly [string, string, ...Grade[]] = groups[group]
+    const share = shareOf(ofLast ? (lines.at(-1)?.most ?? 0) : positions, ruleId, name, when)
+    lines.push({ words: { zh, en }, grades, held: held.filter((grade) => grades.includes(grade)).length, ruleId, ...share })
+  }
+  return lines
+}
+
+/** Is there room for one more in this grade? A line in which they stand already is not asked. @param now their grade, if they have one */
+export function roomFor(lines: readonly QuotaLine[], now: Grade | null, to: Grade): { met: boolean; sentence: Sentence } {
+  const touched = lines.filter(({ grades }) => grades.includes(to))
+  if (touched.length === 0 && !/^(CLERK|PRINCIPAL)/.test(to))
+    return {
+      met: false,
+      sentence: { zh: '本级机关不设这一职级，请报上级办理', en: 'Units of this tier have no such grade; ask the tier above' },
+    }
+  const entered = touched.filter(({ grades }) => now === null || !grades.includes(now))
+  if (entered.length === 0) return { met: true, sentence: { zh: '不另占职数', en: 'It takes no further place of the quota' } }
+  const full = entered.filter(({ held, most }) => held >= most)
+  const met = full.length === 0
+  const shown = met ? entered : full
+  const zh = shown.map(({ words, sum, held }) => `${words.zh.replace('其中', '')}职数${sum.zh}，已有${held}人`).join('；')
+  const en = shown.map(({ words, sum, held }) => `${words.en}: ${sum.en}; ${held} held`).join('. ')
+  return {
+    met,
+    sentence: met ? { zh: `${zh}，有空缺`, en: `${en}: there is room` } : { zh: `${zh}，没有空缺`, en: `${en}: there is no room` },
+  }
+}

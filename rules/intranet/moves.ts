@@ -1,0 +1,264 @@
+/** "If A moves to B": what speaks against one move or a chain of them. A chain is judged by how things stand when all of it is done. */
+import { said } from '../cite.ts'
+import { addDays, addYears, daysFrom } from '../dates.ts'
+import { dated } from '../deadlines.ts'
+import { count, type Sentence, type When } from '../rule.ts'
+
+/** A position as the law sees it. */
+export interface Seat {
+  id: string
+  unitId: string
+  /** With its unit: 县财政局副局长. */
+  name: string
+  /** 0: below the leading levels; 1 乡科级副职, 2 乡科级正职, 3 县处级副职 and so on. */
+  rung: number
+  /** 职数. */
+  places: number
+  reportsTo: string | null
+  /** One of those who lead the unit. */
+  leads: boolean
+  /** Organisation, personnel, discipline, supervision, audit or finance. */
+  guarded: boolean
+  /** The area whose natives do not hold it; null where there is none. */
+  region: string | null
+  abolished: boolean
+}
+
+export interface Holder {
+  id: string
+  name: string
+  /** Offices held, also former ones and those elsewhere, which have no seat here. `until` is the last day. */
+  offices: readonly { seatId: string | null; rung: number; from: string; until: string | null }[]
+  /** Those whom their own file names as near kin. It is enough that one of two names the other. */
+  kin: readonly string[]
+  /** Where they come from, as their file says it. */
+  home: string
+  /** Last days, where there are any. */
+  sanctionUntil?: string | undefined
+  trialUntil?: string | undefined
+}
+
+export interface Move {
+  holderId: string
+  /** Null: they only leave. */
+  seatId: string | null
+  /** 兼任: they keep what they hold. */
+  keeps?: boolean | undefined
+}
+
+/** What bars a move, what asks for an approval or a reason, and what is only worth knowing. */
+const kinds = {
+  ABOLISHED: ['BARS', 'CADRE-PLACES'],
+  HELD: ['BARS', 'CADRE-PLACES'],
+  FULL: ['BARS', 'CADRE-PLACES'],
+  ABOVE: ['BARS', 'CADRE-AVOID'],
+  SAME_LEADER: ['BARS', 'CADRE-AVOID'],
+  GUARDED: ['BARS', 'CADRE-AVOID'],
+  SANCTION: ['BARS', 'CADRE-SANCTIONED'],
+  ON_TRIAL: ['BARS', 'CADRE-YEARS'],
+  SERVED: ['BARS', 'CADRE-TENURE'],
+  REGION: ['ASKS', 'CADRE-REGION'],
+  SKIPS: ['ASKS', 'CADRE-YEARS'],
+  YEARS: ['ASKS', 'CADRE-YEARS'],
+  EARLY: ['NOTE', 'CADRE-TENURE'],
+} as const
+
+export interface Finding {
+  kind: keyof typeof kinds
+  weight: 'BARS' | 'ASKS' | 'NOTE'
+  holderId: string
+  sentence: Sentence
+}
+
+type Seats = ReadonlyMap<string, Seat>
+type Found = [kind: Finding['kind'], zh: string, en: string]
+
+const finding = (holderId: string, [kind, zh, en]: Found, when: When): Finding => ({
+  kind,
+  weight: kinds[kind][0],
+  holderId,
+  sentence: said(kinds[kind][1], when, { zh, en }).sentence,
+})
+
+const running = ({ offices }: Holder, on: string) => offices.filter(({ from, until }) => from <= on && (until === null || on <= until))
+const seatsHeld = (holder: Holder, seats: Seats, on: string): Seat[] =>
+  running(holder, on).flatMap(({ seatId }) => seats.get(seatId ?? '') ?? [])
+const areKin = (a: Holder, b: Holder): boolean => a.id !== b.id && (a.kin.includes(b.id) || b.kin.includes(a.id))
+
+/** 班子: a deputy stands with the chief of the same tier. */
+function teamOf(seat: Seat | undefined, seats: Seats): Seat | undefined {
+  const above = seats.get(seat?.reportsTo ?? '')
+  return seat !== undefined && above?.unitId === seat.unitId && seat.rung % 2 === 1 && above.rung === seat.rung + 1 ? above : seat
+}
+
+/**
+ * Why kin do not hold these two. Chiefs and deputies of one tier all stand directly above chiefs and deputies of the next, and all of one team count as the
+ * same leader. Source: 公务员法 Art.74 and how 公务员回避规定 reads its words.
+ */
+function clashOf(a: Seat, b: Seat, seats: Seats): Found | undefined {
+  const leaderOf = (seat: Seat | undefined) => teamOf(seats.get(seat?.reportsTo ?? ''), seats)
+  const isAbove = (high: Seat, low: Seat) => low.reportsTo === high.id || leaderOf(teamOf(low, seats)) === teamOf(high, seats)
+  if (isAbove(a, b) || isAbove(b, a)) return ['ABOVE', '有直接上下级领导关系', 'one directly leads the other']
+  if (a.unitId !== b.unitId) return undefined
+  if ((a.leads && b.leads) || a === b || (leaderOf(a) !== undefined && leaderOf(a) === leaderOf(b)))
+    return ['SAME_LEADER', '直接隶属于同一领导人员', 'both are directly under the same leader']
+  if ((a.leads && b.guarded) || (b.leads && a.guarded))
+    return [
+      'GUARDED',
+      '一方是领导，另一方在本机关从事组织、人事、纪检、监察、审计或财务工作',
+      'one leads the unit where the other does personnel, discipline, audit or finance work',
+    ]
+  return undefined
+}
+
+function avoidance(one: Holder, seat: Seat, other: Holder, theirs: readonly Seat[], seats: Seats): Found[] {
+  return theirs.flatMap((there): Found[] => {
+    const [kind, zh, en] = clashOf(seat, there, seats) ?? []
+    if (kind === undefined) return []
+    return [
+      [
+        kind,
+        `${one.name}（${seat.name}）与${other.name}（${there.name}）是亲属，${zh}，应当回避`,
+        `${one.name} (${seat.name}) and ${other.name} (${there.name}) are kin, and ${en}`,
+      ],
+    ]
+  })
+}
+
+function promotion(holder: Holder, to: Seat, when: When): Found[] {
+  const { name, offices, sanctionUntil = '', trialUntil = '' } = holder
+  const rung = Math.max(0, ...running(holder, when.on).map((office) => office.rung))
+  if (to.rung <= rung) return []
+  const found: Found[] = []
+  if (when.on <= sanctionUntil)
+    found.push(['SANCTION', `${name}还在处分期间，不得晋升`, `${name} is under a sanction, and is not promoted`])
+  if (when.on <= trialUntil)
+    found.push([
+      'ON_TRIAL',
+      `${name}的试用期到${dated(trialUntil).zh}，期间不得提拔`,
+      `${name} is on probation until ${dated(trialUntil).en}, and is not promoted`,
+    ])
+  if (to.rung > rung + 1)
+    return [
+      ...found,
+      [
+        'SKIPS',
+        `${name}任${to.name}是越级提拔，须事先报上级批准`,
+        `${name} would skip a level, which needs approval from above beforehand`,
+      ],
+    ]
+  const years = count('CADRE-YEARS', to.rung % 2 === 0 ? '副职提任正职' : '下级提任上级副职', when)
+  const [since] = offices.flatMap((office) => (office.rung >= rung ? [office.from] : [])).toSorted()
+  if (since === undefined)
+    return [
+      ...found,
+      [
+        'YEARS',
+        `${name}的档案里没有任职记载，算不出是否满${years}年`,
+        `No office is in the file of ${name}, so the ${years} years cannot be counted`,
+      ],
+    ]
+  const first = addYears(since, years)
+  if (when.on >= first) return found
+  const days = daysFrom(when.on, first)
+  return [
+    ...found,
+    [
+      'YEARS',
+      `${name}自${dated(since).zh}起任现层次，到${dated(first).zh}才满${years}年；此前提拔是破格，须事先报上级批准`,
+      `${name} is at this level since ${dated(since).en}: ${years} years are full on ${dated(first).en}, in ${days} days; before that it needs approval from above`,
+    ],
+  ]
+}
+
+function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], when: When): Found[] {
+  const { name, offices } = holder
+  const [most, least] = [count('CADRE-TENURE', 'maxYears', when), count('CADRE-TENURE', '计为一个任期', when)]
+  const hasServed = offices.some(
+    ({ seatId, from, until }) => seatId === to?.id && until !== null && addYears(from, most) <= addDays(until, 1),
+  )
+  const early = leaves.filter(
+    ({ id, leads }) => leads && running(holder, when.on).some(({ seatId, from }) => seatId === id && when.on < addYears(from, least)),
+  )
+  return [
+    ...(hasServed && to?.leads === true
+      ? [
+          [
+            'SERVED',
+            `${name}已连续任${to.name}满${most}年，不再任同一职务`,
+            `${name} has been ${to.name} for ${most} years running, and does not hold it again`,
+          ] satisfies Found,
+        ]
+      : []),
+    ...early.map((seat): Found => [
+      'EARLY',
+      `${name}任${seat.name}不满${least}年，任期内应当保持稳定`,
+      `${name} has been ${seat.name} for less than ${least} years; a term should be served out`,
+    ]),
+  ]
+}
+
+/** What speaks against these moves, in their order. What was wrong before and stays as it is is not among it. @param moves at most one of each holder */
+export function findingsOf(all: readonly Seat[], holders: readonly Holder[], moves: readonly Move[], when: When): Finding[] {
+  const seats = new Map(all.map((seat) => [seat.id, seat]))
+  const after = new Map(
+    holders.map((holder) => {
+      const move = moves.find(({ holderId }) => holderId === holder.id)
+      const kept = move === undefined || move.keeps === true ? seatsHeld(holder, seats, when.on) : []
+      return [holder, [...kept, ...all.filter(({ id }) => id === move?.seatId)]]
+    }),
+  )
+  return moves.flatMap(({ holderId, seatId, keeps }, n) => {
+    const holder = holders.find(({ id }) => id === holderId)
+    if (holder === undefined) return []
+    const [to, held] = [seats.get(seatId ?? ''), seatsHeld(holder, seats, when.on)]
+    const say = (found: readonly Found[]) => found.map((one) => finding(holderId, one, when))
+    const ofTerms = terms(holder, to, keeps === true ? [] : held, when)
+    if (to === undefined) return say(ofTerms)
+    if (to.abolished) return say([['ABOLISHED', `${to.name}已经撤销，不能任命`, `${to.name} has been abolished`]])
+    if (held.includes(to)) return say([['HELD', `${holder.name}已经是${to.name}`, `${holder.name} is ${to.name} already`]])
+    const filled = [...after.values()].filter((theirs) => theirs.includes(to)).length
+    const found: Found[] = []
+    if (filled > to.places)
+      found.push([
+        'FULL',
+        `${to.name}职数${to.places}名，调整后有${filled}人，超出${filled - to.places}人`,
+        `${to.name} has ${to.places} places and would have ${filled} holders, ${filled - to.places} too many`,
+      ])
+    for (const [other, theirs] of after) {
+      // Two who both move are told of once.
+      const told = moves.slice(0, n).find((move) => move.holderId === other.id)?.seatId
+      if (areKin(holder, other))
+        found.push(
+          ...avoidance(
+            holder,
+            to,
+            other,
+            theirs.filter(({ id }) => id !== told),
+            seats,
+          ),
+        )
+    }
+    if (to.region !== null && holder.home.includes(to.region))
+      found.push([
+        'REGION',
+        `${holder.name}的籍贯或出生地是${to.region}；在这里成长的不得任${to.name}，法律另有规定的除外`,
+        `${holder.name} comes from ${to.region}; whoever grew up there is not ${to.name}, unless a law says otherwise`,
+      ])
+    return say([...found, ...promotion(holder, to, when), ...ofTerms])
+  })
+}
+
+/** Kin who stand today where they must not, as two do who have married since. Each pair once. */
+export function kinInLine(all: readonly Seat[], holders: readonly Holder[], when: When): Finding[] {
+  const seats = new Map(all.map((seat) => [seat.id, seat]))
+  return holders.flatMap((one, n) =>
+    holders
+      .slice(n + 1)
+      .filter((other) => areKin(one, other))
+      .flatMap((other) =>
+        seatsHeld(one, seats, when.on).flatMap((seat) => avoidance(one, seat, other, seatsHeld(other, seats, when.on), seats)),
+      )
+      .map((found) => finding(one.id, found, when)),
+  )
+}

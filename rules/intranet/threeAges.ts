@@ -1,0 +1,63 @@
+/** 三龄: age, years of work and years in the Party, each counted from a day that papers of the archive prove. Source: CADRE-BIRTHDAY. */
+import type { Sentence } from '../rule.ts'
+import { yearsOld } from '../membership/transfer.ts'
+
+/** What a paper of the archive says of one of the three days: a day, or only its month. */
+export interface Statement {
+  title: string
+  formedOn: string
+  says: string
+}
+
+export interface Reckoned {
+  /** Whole years; null while nothing is on record. */
+  years: number | null
+  /** `PROVED` all papers agree with the record · `UNPROVED` no paper speaks of it · `CONFLICT` · `DECIDED` the head has ruled on these papers. */
+  state: 'PROVED' | 'UNPROVED' | 'CONFLICT' | 'DECIDED'
+  /** In a conflict, what the earliest paper says; null where papers of that day disagree. */
+  proposed: string | null
+  sum: Sentence
+}
+
+/** A month agrees with each of its days. */
+const agree = (a: string, b: string) => a.startsWith(b) || b.startsWith(a)
+const allAgree = (days: readonly string[]) => days.every((a) => days.every((b) => agree(a, b)))
+
+/**
+ * Of papers that differ, the one formed first counts (组通字〔2006〕41号). That only proposes: the head decides.
+ * @param recorded the day on record @param isDecided the head has ruled on this record and these papers
+ */
+export function reckonAge(recorded: string | null, statements: readonly Statement[], isDecided: boolean, today: string): Reckoned {
+  const years = recorded === null ? null : Math.max(0, yearsOld(recorded, today))
+  const counted =
+    recorded === null
+      ? { zh: '还没有登记。', en: 'Nothing is on record. ' }
+      : { zh: `从 ${recorded} 算到 ${today}，满 ${years} 年。`, en: `From ${recorded} to ${today}: ${years} whole years. ` }
+  const said = (state: Reckoned['state'], zh: string, en: string, proposed: string | null = null): Reckoned => ({
+    years,
+    state,
+    proposed,
+    sum: { zh: counted.zh + zh, en: counted.en + en },
+  })
+  const [first] = statements.toSorted((a, b) => a.formedOn.localeCompare(b.formedOn) || b.says.length - a.says.length)
+  if (first === undefined) return said('UNPROVED', '档案里还没有材料记载这个时间。', 'No paper of the archive states it yet.')
+  if (recorded !== null && allAgree([recorded, ...statements.map(({ says }) => says)]))
+    return said(
+      'PROVED',
+      `${statements.length} 份材料的记载与登记一致。`,
+      `The papers that state it (${statements.length}) agree with the record.`,
+    )
+  if (isDecided) return said('DECIDED', '材料记载不一致，已经组织认定。', 'The papers differ, and the head has decided.')
+  if (!allAgree(statements.filter(({ formedOn }) => formedOn === first.formedOn).map(({ says }) => says)))
+    return said(
+      'CONFLICT',
+      `最早的几份材料都形成于 ${first.formedOn}，记载却不同，须查证后认定。`,
+      `The earliest papers, all of ${first.formedOn}, differ; it must be looked into.`,
+    )
+  return said(
+    'CONFLICT',
+    `记载不一致。最早形成的材料是《${first.title}》（${first.formedOn}），记为 ${first.says}，建议以它为准。`,
+    `The statements differ. The earliest paper, “${first.title}” of ${first.formedOn}, says ${first.says}; that is proposed.`,
+    recorded !== null && agree(recorded, first.says) ? recorded : first.says,
+  )
+}

@@ -1,0 +1,146 @@
+/** 发展党员: the days that deadlines.ts does not have, and what a resolution about somebody says. Source: 发展党员工作细则 (2014). */
+import { addWorkingDays } from '../calendar.ts'
+import { inChinese, said } from '../cite.ts'
+import { addDays, addMonths, addYears } from '../dates.ts'
+import { dated, type Deadline, deadline, probationEnds } from '../deadlines.ts'
+import { count, rule, type Ruled, type When } from '../rule.ts'
+
+/** First day on which somebody may apply. */
+export function adultFrom(bornOn: string, when: When): Deadline {
+  const years = count('DEV-01', 'minAge', when)
+  const day = addYears(bornOn, years)
+  return deadline('DEV-01', when, day, {
+    zh: `${dated(bornOn).zh}出生，${dated(day).zh}年满${years}岁，从这天起可以申请入党`,
+    en: `Born on ${dated(bornOn).en}: ${years} years old on ${dated(day).en}, and may apply from that day`,
+  })
+}
+
+/** From when the branch is reminded of an applicant who waits. No national rule makes anybody wait, so nothing is refused by it. */
+export function considerFrom(appliedOn: string, at: string): string {
+  const [months = 0] = rule('DEV-03', { on: appliedOn, at }).params['localWaitMonths'] as number[]
+  return addMonths(appliedOn, months)
+}
+
+/** The day of the `n`th half-yearly examination. Each is counted from the beginning, so a short February does not shorten the next. */
+export function examinationOn(since: string, n: number, at: string): Deadline {
+  const when = { on: since, at }
+  const months = count('DEV-06', 'reviewMonths', when)
+  const day = addMonths(since, months * n)
+  return deadline('DEV-06', when, day, {
+    zh: `从${dated(since).zh}起每${months}个月考察一次，第${n}次在${dated(day).zh}`,
+    en: `An examination every ${months} months from ${dated(since).en}: number ${n} on ${dated(day).en}`,
+  })
+}
+
+/** How many examinations have fallen due by a day. */
+export function examinationsBy(since: string, day: string, at: string): number {
+  let n = 0
+  while (examinationOn(since, n + 1, at).day <= day) n += 1
+  return n
+}
+
+/** Was the course long enough? Either number will do. */
+export function isTrained(days: number, hours: number, when: When): Ruled & { met: boolean } {
+  const [leastDays, leastHours] = [count('DEV-11', 'minDays', when), count('DEV-11', 'orHours', when)]
+  const met = days >= leastDays || hours >= leastHours
+  const sentence = {
+    zh: `集中培训${days}天、${hours}学时，${met ? '达到' : '不到'}${leastDays}天或${leastHours}学时`,
+    en: `A course of ${days} days and ${hours} hours ${met ? 'reaches' : 'falls short of'} ${leastDays} days or ${leastHours} hours`,
+  }
+  return { met, ...said('DEV-11', when, sentence) }
+}
+
+/** First day for the meeting after a public notice; the day on which it went up does not count. @returns with the last day of the notice */
+export function meetingAfterNotice(postedOn: string, at: string): Deadline & { until: string } {
+  const when = { on: postedOn, at }
+  const days = count('DEV-PUBLICITY', 'workingDays', when)
+  const until = addWorkingDays(postedOn, days, at)
+  const day = addDays(until, 1)
+  const sentence = {
+    zh: `${dated(postedOn).zh}贴出公示，${days}个工作日到${dated(until).zh}，最早${dated(day).zh}开支部大会`,
+    en: `The notice went up on ${dated(postedOn).en} for ${days} working days, until ${dated(until).en}: the meeting from ${dated(day).en}`,
+  }
+  return { ...deadline('DEV-PUBLICITY', when, day, sentence), until }
+}
+
+/** Last day for the committee to approve an admission; with a special reason `atTheLatest`, and after that the branch begins again. */
+export function approvalBy(admittedOn: string, at: string): Deadline & { atTheLatest: string } {
+  const when = { on: admittedOn, at }
+  const [months, special] = [count('DEV-17', 'months', when), count('DEV-17', 'specialMonths', when)]
+  const [day, atTheLatest] = [addMonths(admittedOn, months), addMonths(admittedOn, special)]
+  const sentence = {
+    zh: `${dated(admittedOn).zh}支部大会通过，党委${months}个月内审批，最迟${dated(day).zh}；遇特殊情况不超过${special}个月，到${dated(atTheLatest).zh}，再晚要重新履行入党手续`,
+    en: `Passed on ${dated(admittedOn).en}: the committee decides within ${months} months, by ${dated(day).en}; for a special reason within ${special}, by ${dated(atTheLatest).en}, after which the admission is done again`,
+  }
+  return { ...deadline('DEV-17', when, day, sentence), atTheLatest }
+}
+
+/** Last day for the committee to approve what the branch resolved at the end of a probation. */
+export function settlementBy(decidedOn: string, at: string): Deadline {
+  const when = { on: decidedOn, at }
+  const months = count('DEV-24', 'months', when)
+  const day = addMonths(decidedOn, months)
+  return deadline('DEV-24', when, day, {
+    zh: `${dated(decidedOn).zh}支部大会作出决议，党委${months}个月内审批，最迟${dated(day).zh}`,
+    en: `Resolved on ${dated(decidedOn).en}: the committee decides within ${months} months, by ${dated(day).en}`,
+  })
+}
+
+/** Last day of a probation that was extended by so many months. Whether that many are allowed says `probationExtendedUntil`. */
+export function extendedTo(admittedOn: string, months: number, at: string): Deadline {
+  const ends = probationEnds(admittedOn, at).day
+  const day = addMonths(ends, months)
+  return deadline('DEV-23', { on: admittedOn, at }, day, {
+    zh: `预备期原到${dated(ends).zh}，延长${months}个月，到${dated(day).zh}止，不能再延长`,
+    en: `Probation was to end on ${dated(ends).en} and is extended by ${months} months, until ${dated(day).en}; it is not extended again`,
+  })
+}
+
+/** What a meeting resolves about one person: steps 12 and 15, and the three ends of step 23. */
+export type Motion = 'REVIEW' | 'ADMIT' | 'FULL' | 'EXTEND' | 'CANCEL'
+
+/** The item of the agenda. @param months of an extension */
+export const motionInWords = (motion: Motion, name: string, months = 0): string =>
+  ({
+    REVIEW: `发展对象${name}审查合格，报党委预审`,
+    ADMIT: `接收${name}为预备党员`,
+    FULL: `${name}转为正式党员`,
+    EXTEND: `延长${name}的预备期${months}个月`,
+    CANCEL: `取消${name}的预备党员资格`,
+  })[motion]
+
+const motions: readonly (readonly [Motion, RegExp])[] = [
+  ['CANCEL', /取消.*预备党员资格/],
+  ['EXTEND', /延长.*预备期|预备期.*延长/],
+  ['FULL', /转正|转为(中共)?正式党员/],
+  ['ADMIT', /(接收|吸收).*预备党员/],
+  ['REVIEW', /(发展对象|入党).*审查|审查.*(发展对象|入党|预审)/],
+]
+
+/** Does this title propose not to do something, to undo it, or to do it only if? */
+export const isAgainst = (title: string): boolean =>
+  /不予|不同意|不再|不作|不宜|不除名|不退党|免予|暂缓|暂不|撤销|撤回|驳回|否决|否则/.test(title)
+
+/** What a resolution with this title proposes. Undefined for anything else, and for what proposes not to do it: its passing would say the opposite. */
+export const motionIn = (title: string): Motion | undefined =>
+  isAgainst(title) || /不按期|不能|不合格/.test(title) ? undefined : motions.find(([, words]) => words.test(title))?.[0]
+
+/** Which of these names a title holds. 王伟 is not named in 王伟东. */
+export function namedIn(title: string, names: readonly string[]): string[] {
+  let rest = title
+  return [...new Set(names)]
+    .sort((a, b) => b.length - a.length)
+    .filter((name) => {
+      const isThere = rest.includes(name)
+      rest = rest.replaceAll(name, '\n')
+      return isThere
+    })
+}
+
+/** The months that the title of an extension names. */
+export function monthsIn(title: string): number | undefined {
+  const [words, n = '', unit, half] = [...title.matchAll(/半年|((?<!\d)\d{1,2}|[一二三四五六七八九十]+)(个月|年)(半)?/g)].at(-1) ?? []
+  if (words === '半年') return 6
+  const number = Array.from({ length: 100 }, (_, each) => each).find((each) => n === `${each}` || n === inChinese(each))
+  return number === undefined || unit === '个月' ? number : number * 12 + (half === undefined ? 0 : 6)
+}

@@ -1,0 +1,85 @@
+/**
+ * 发展党员, worked out by hand from the 细则: months and years are those of the calendar, and where a month has no such day its last counts (民法典 202).
+ * Run by vectors.test.ts in Node and in a browser, and by the module's test through the server and onto paper.
+ */
+import { adultFrom, approvalBy } from './admission.ts'
+import { probationEnds, probationExtendedUntil, talkBy, targetFrom } from '../deadlines.ts'
+import { judgeVote } from '../party-life/quorumVote.ts'
+
+const at = '532530'
+
+const reckon = {
+  adult: (born: string) => adultFrom(born, { on: '2026-03-10', at }).day,
+  talk: (applied: string) => talkBy(applied, at).day,
+  target: (activist: string) => targetFrom(activist, at).day,
+  approval: (admitted: string) => approvalBy(admitted, at).day,
+  special: (admitted: string) => approvalBy(admitted, at).atTheLatest,
+  probation: (admitted: string) => probationEnds(admitted, at).day,
+  shortest: (admitted: string) => probationExtendedUntil(admitted, at).earliest,
+  longest: (admitted: string) => probationExtendedUntil(admitted, at).latest,
+}
+
+export const admissionDays: readonly (readonly [what: keyof typeof reckon, from: string, day: string])[] = [
+  // Born, and 18 years.
+  ['adult', '2006-05-20', '2024-05-20'],
+  ['adult', '2004-02-29', '2022-02-28'], // 2022 has no 29 February
+  ['adult', '2006-02-28', '2024-02-28'], // not the 29th, though there is one
+  ['adult', '2006-03-01', '2024-03-01'],
+  ['adult', '2005-12-31', '2023-12-31'],
+  // Applied, and one month.
+  ['talk', '2025-01-31', '2025-02-28'],
+  ['talk', '2024-01-31', '2024-02-29'],
+  ['talk', '2024-01-30', '2024-02-29'],
+  ['talk', '2024-02-29', '2024-03-29'], // the same day, not the end of March
+  ['talk', '2025-02-28', '2025-03-28'],
+  ['talk', '2025-03-31', '2025-04-30'],
+  ['talk', '2024-12-31', '2025-01-31'],
+  // Activist, and one year.
+  ['target', '2025-03-10', '2026-03-10'],
+  ['target', '2024-02-29', '2025-02-28'],
+  ['target', '2023-02-28', '2024-02-28'],
+  ['target', '2023-03-01', '2024-03-01'], // 366 days; 365 would be 29 February
+  ['target', '2024-12-31', '2025-12-31'],
+  // The meeting, and three months; for a special reason six.
+  ['approval', '2024-11-30', '2025-02-28'],
+  ['approval', '2023-11-30', '2024-02-29'],
+  ['approval', '2025-01-31', '2025-04-30'],
+  ['approval', '2024-02-29', '2024-05-29'],
+  ['special', '2024-11-30', '2025-05-30'], // from the meeting, not three more months from 28 February
+  ['special', '2023-08-31', '2024-02-29'],
+  ['special', '2022-08-31', '2023-02-28'],
+  ['special', '2025-01-31', '2025-07-31'],
+  // The meeting, and one year.
+  ['probation', '2026-06-30', '2027-06-30'],
+  ['probation', '2024-02-29', '2025-02-28'],
+  ['probation', '2023-08-31', '2024-08-31'],
+  ['probation', '2025-01-31', '2026-01-31'],
+  // The end of that year, and six to twelve months.
+  ['shortest', '2026-06-30', '2027-12-30'],
+  ['shortest', '2024-02-29', '2025-08-28'], // from 28 February 2025
+  ['shortest', '2022-08-31', '2024-02-29'], // 31 August 2023 and six months
+  ['shortest', '2023-08-31', '2025-02-28'],
+  ['longest', '2026-06-30', '2028-06-30'],
+  ['longest', '2024-02-29', '2026-02-28'],
+  ['longest', '2023-11-30', '2025-11-30'],
+]
+
+export const admissionDay = (what: keyof typeof reckon, from: string): string => reckon[what](from)
+
+/** Six have a vote: more than half is four, to be there and to agree. */
+export const admissionVotes: readonly (readonly [present: number, agree: number, written: number, passed: boolean])[] = [
+  [3, 3, 0, false], // half is enough for other meetings, not for this
+  [3, 3, 3, false], // written opinions are votes, not attendance
+  [4, 3, 0, false], // most of those present, but 3×2 is not more than 6
+  [4, 2, 1, false],
+  [4, 4, 0, true],
+  [4, 3, 1, true], // 3 + 1
+  [4, 2, 2, true], // 2 + 2
+]
+
+export const admissionVote = (present: number, agree: number, writtenOpinions: number): boolean =>
+  judgeVote(
+    { kind: 'ADMISSION', ballot: 'SECRET_PAPER', agree, against: present - agree, abstain: 0, writtenOpinions, papers: null },
+    { expected: 6, eligible: 6, present, presentVoting: present, presentVotingOnsite: present },
+    { on: '2026-03-10', at, who: 'MEMBERS' },
+  ).passed

@@ -1,0 +1,285 @@
+/**
+ * 党费: what a member owes a month, which months are open, and what a payment covers. Money is whole 分, a month is `YYYY-MM`.
+ * Source: 关于中国共产党党费收缴、使用和管理的规定 (2008).
+ */
+import { said } from '../cite.ts'
+import { addMonths } from '../dates.ts'
+import { count, rule, type Ruled, type Sentence, type When } from '../rule.ts'
+
+interface Category extends Sentence {
+  ruleId: string
+  /** What the rate is applied to, and the rule that states the rates. Without, the amount does not depend on income. */
+  base?: Sentence & { rates: string }
+}
+
+const categories = {
+  FARMER: { zh: '农民', en: 'Farmer', ruleId: 'FEE-FARMER' },
+  SALARY: {
+    zh: '按月领工资',
+    en: 'Monthly wage',
+    ruleId: 'FEE-RATE',
+    base: { zh: '税后月工资', en: 'Monthly wage after tax', rates: 'FEE-RATE' },
+  },
+  PENSION: {
+    zh: '离退休',
+    en: 'Pensioner',
+    ruleId: 'FEE-RETIRED',
+    base: { zh: '每月离退休费或养老金', en: 'Monthly pension', rates: 'FEE-RETIRED' },
+  },
+  SELF_EMPLOYED: {
+    zh: '个体经营等',
+    en: 'Self-employed',
+    ruleId: 'FEE-SELF',
+    base: { zh: '上季度月平均纯收入', en: 'Net income a month in the last quarter', rates: 'FEE-RATE' },
+  },
+  ANNUAL_PAY: {
+    zh: '年薪制',
+    en: 'Annual pay',
+    ruleId: 'FEE-ANNUAL-SALARY',
+    base: { zh: '当月实际领取的薪酬', en: 'Pay received in the month', rates: 'FEE-RATE' },
+  },
+  STUDENT: { zh: '学生', en: 'Student', ruleId: 'FEE-FARMER' },
+  ASSISTED: { zh: '下岗失业、抚恤救济、低保', en: 'Out of work or on assistance', ruleId: 'FEE-FARMER' },
+} as const satisfies Record<string, Category>
+
+export type DuesCategory = keyof typeof categories
+export const duesCategories: Readonly<Record<DuesCategory, Category>> = categories
+
+/** 300001 → 3000.01. */
+export const inYuan = (fen: number): string =>
+  `${fen < 0 ? '-' : ''}${Math.trunc(Math.abs(fen) / 100)}.${String(Math.abs(fen) % 100).padStart(2, '0')}`
+
+/** What was typed, as 分; undefined for what is no amount. A third decimal is refused, not rounded. */
+export function fenOf(typed: string): number | undefined {
+  const plain = typed.normalize('NFKC').replace('。', '.').trim()
+  const [, yuan, part = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?元?$/.exec(plain) ?? []
+  return yuan === undefined ? undefined : Number(yuan) * 100 + Number(part.padEnd(2, '0'))
+}
+
+/** 壹仟零伍元贰角整, as receipts have it. Below a million million 元. Source: 支付结算办法, annex 1. */
+export function inCapitals(fen: number): string {
+  const digit = (n: number) => '零壹贰叁肆伍陆柒捌玖'.charAt(n)
+  const [yuan, jiao, cents] = [Math.trunc(fen / 100), Math.trunc(fen / 10) % 10, fen % 10]
+  const whole = Array.from(String(yuan), Number)
+    .map((n, i, { length }) => {
+      const place = length - 1 - i
+      const endsGroup = place % 4 === 0 && Math.trunc(yuan / 10 ** place) % 10_000 > 0
+      const group = endsGroup ? (['', '万', '亿'][place / 4] ?? '') : ''
+      return n === 0 ? group || '零' : `${digit(n)}${['', '拾', '佰', '仟'][place % 4]}${group}`
+    })
+    .join('')
+    .replaceAll(/零+(?=[万亿]|$)/g, '')
+    .replaceAll(/零+/g, '零')
+  if (fen === 0) return '零元整'
+  const tenths = jiao > 0 ? `${digit(jiao)}角` : yuan > 0 && cents > 0 ? '零' : ''
+  return `${yuan > 0 ? `${whole}元` : ''}${tenths}${cents > 0 ? `${digit(cents)}分` : '整'}`
+}
+
+/** `n` months later, or earlier when negative. */
+export const monthAfter = (month: string, n = 1): string => addMonths(`${month}-01`, n).slice(0, 7)
+
+const english = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
+
+/** 2026年3月, 2026年3月至5月. */
+export function monthsInWords(first: string, last = first): Sentence {
+  const [year, month] = [first.slice(0, 4), Number(first.slice(5))]
+  const one = { zh: `${year}年${month}月`, en: `${english[month - 1]} ${year}` }
+  if (first === last) return one
+  const end = monthsInWords(last)
+  return { zh: `${one.zh}至${last.startsWith(year) ? end.zh.slice(5) : end.zh}`, en: `${one.en} to ${end.en}` }
+}
+
+/** The least and the most of a farmer, and what those without income pay. */
+export function fixedDues(when: When): { least: number; most: number; withoutIncome: number } {
+  const { farmer, student_etc: others } = rule('FEE-FARMER', when).params as { farmer: [number, number]; student_etc: number }
+  return { least: Math.round(farmer[0] * 100), most: Math.round(farmer[1] * 100), withoutIncome: Math.round(others * 100) }
+}
+
+export interface Declared {
+  category: DuesCategory
+  /** The base; of a farmer the amount that was agreed; of those without income nothing. */
+  fen: number | null
+}
+
+/** What is wrong with what was declared, if anything. */
+export function declaredAmiss({ category, fen }: Declared, when: When): Sentence | undefined {
+  const { base } = duesCategories[category]
+  const { least, most } = fixedDues(when)
+  if (category === 'FARMER' && (fen === null || fen < least || fen > most))
+    return {
+      zh: `农民党员每月交${inYuan(least)}元至${inYuan(most)}元，请填这之间的数。`,
+      en: `A farmer pays ${inYuan(least)} to ${inYuan(most)} yuan a month; enter an amount between them.`,
+    }
+  if (base === undefined || (fen !== null && fen > 0)) return undefined
+  return {
+    zh: `请填${base.zh}（元）。没有收入的，请选“${categories.ASSISTED.zh}”。`,
+    en: `${base.en}: enter it in yuan. Without income, choose “${categories.ASSISTED.en}”.`,
+  }
+}
+
+export interface MonthlyDues extends Ruled {
+  monthly: number
+  /** Per cent of the whole base; null where the amount is fixed. */
+  percent: number | null
+}
+
+/** The dues of one month. The rate of the bracket applies to the whole base, not to the part above its limit. */
+export function monthlyDues({ category, fen }: Declared, when: When): MonthlyDues {
+  const { ruleId, base, ...who } = duesCategories[category]
+  if (base === undefined) {
+    const { least, most, withoutIncome } = fixedDues(when)
+    const monthly = category === 'FARMER' ? (fen ?? least) : withoutIncome
+    const sentence =
+      category === 'FARMER'
+        ? {
+            zh: `农民党员每月交${inYuan(least)}元至${inYuan(most)}元，核定为每月${inYuan(monthly)}元`,
+            en: `A farmer pays ${inYuan(least)} to ${inYuan(most)} yuan a month; it is set at ${inYuan(monthly)} yuan`,
+          }
+        : { zh: `${who.zh}党员每月交${inYuan(monthly)}元`, en: `${who.en}: ${inYuan(monthly)} yuan a month` }
+    return { monthly, percent: null, ...said(ruleId, when, sentence) }
+  }
+  const income = fen ?? 0
+  const brackets = rule(base.rates, when).params.brackets as readonly { le?: number; pct: number }[]
+  const place = brackets.findIndex(({ le }) => le === undefined || income <= le * 100)
+  const [above, upTo, percent = 0] = [brackets[place - 1]?.le, brackets[place]?.le, brackets[place]?.pct]
+  // In ten-thousandths of a 分, so that no fraction is ever held.
+  const exact = income * Math.round(percent * 100)
+  const unit = count('FEE-ROUNDING', 'fen', when)
+  const monthly = Math.floor((exact + unit * 5000) / (unit * 10_000)) * unit
+  const is = monthly * 10_000 === exact ? '=' : '≈'
+  const bracket = {
+    zh: [...(above === undefined ? [] : [`超过${above}元`]), ...(upTo === undefined ? [] : [`不超过${upTo}元`])].join('、'),
+    en: [...(above === undefined ? [] : [`above ${above}`]), ...(upTo === undefined ? [] : [`not above ${upTo}`])].join(' and '),
+  }
+  const sum = `${inYuan(income)} × ${percent}% ${is} ${inYuan(monthly)}`
+  return {
+    monthly,
+    percent,
+    ...said(ruleId, when, {
+      zh: `${base.zh}${inYuan(income)}元，${bracket.zh}，全额按${percent}%计算：${sum}元${is === '=' ? '' : '（四舍五入）'}`,
+      en: `${base.en} ${inYuan(income)} yuan, ${bracket.en}, so ${percent}% of all of it: ${sum} yuan`,
+    }),
+  }
+}
+
+/** So much for this month. */
+export interface MonthPart {
+  month: string
+  fen: number
+}
+
+export interface DuesFacts {
+  /** In the order in which they were written down: a later one holds from its first month on, whatever was said before. */
+  assessed: readonly { from: string; monthly: number }[]
+  /** 减免: no more than this in these months. */
+  relieved: readonly { from: string; until: string; monthly: number }[]
+  /** The day of the admission meeting. */
+  joinedOn: string
+  /** When the member had a home branch; `to` is the first day without. Before the first nothing is known, and the assessment decides. */
+  stays: readonly { from: string; to: string | null }[]
+  paid: readonly MonthPart[]
+}
+
+export interface DuesMonth {
+  month: string
+  due: number
+  paid: number
+}
+
+/** Every month that is owed or was paid, from the first that was assessed up to this one, and those that were paid ahead. */
+export function duesMonths({ assessed, relieved, joinedOn, stays, paid }: DuesFacts, through: string): DuesMonth[] {
+  const sums = new Map<string, number>()
+  for (const { month, fen } of paid) sums.set(month, (sums.get(month) ?? 0) + fen)
+  const known = [...assessed.map(({ from }) => from), ...sums.keys(), through].toSorted()
+  const isAtHome = (month: string) =>
+    stays.every(({ from }) => from.slice(0, 7) > month) ||
+    stays.some(({ from, to }) => from.slice(0, 7) <= month && (to === null || to > `${month}-01`))
+  const months: DuesMonth[] = []
+  for (let month = known[0] ?? through; month <= (known.at(-1) ?? through); month = monthAfter(month)) {
+    const now = month
+    const set = now >= joinedOn.slice(0, 7) && isAtHome(now) ? assessed.findLast(({ from }) => from <= now) : undefined
+    const relief = relieved.findLast(({ from, until }) => from <= now && now <= until)
+    const sum = sums.get(now) ?? 0
+    if (sum !== 0 || (set !== undefined && now <= through))
+      months.push({ month, due: Math.min(set?.monthly ?? 0, relief?.monthly ?? Infinity), paid: sum })
+  }
+  return months
+}
+
+/** 党费交至: the last month up to which nothing is open; null when that is none. A month ahead counts once something was paid for it. */
+export function paidThrough(months: readonly DuesMonth[], thisMonth: string): string | null {
+  const open = months.findIndex(({ month, due, paid }) => paid < due || (month > thisMonth && paid === 0))
+  return (open < 0 ? months : months.slice(0, open)).findLast(({ month, due }) => due > 0 || month <= thisMonth)?.month ?? null
+}
+
+/** The last month that may be paid today: a quarter at once. */
+export const lastMonthAhead = (when: When): string => monthAfter(when.on.slice(0, 7), count('FEE-TIMES', 'atOnce', when) - 1)
+
+export interface ToPay {
+  fen: number
+  /** What it does to each month. Less than nothing: what was paid too much for that month is set off. */
+  parts: MonthPart[]
+  sentence: Sentence
+  /** Why the branch has to say that it agrees: a month is older than what is paid late as a rule. */
+  late: Sentence | null
+}
+
+const sumOf = (parts: readonly MonthPart[]) => parts.reduce((sum, { fen }) => sum + fen, 0)
+
+/** What is to pay so that nothing is open up to this month. No month is passed over, and what was paid too much is set off first. */
+export function toPay(months: readonly DuesMonth[], until: string, when: When): ToPay {
+  const open = months.filter(({ month, due, paid }) => month <= until && paid < due)
+  const owed = open.map(({ month, due, paid }) => ({ month, fen: due - paid }))
+  const setOff: MonthPart[] = []
+  for (const { month, due, paid } of months) {
+    const fen = Math.min(paid - due, sumOf(owed) + sumOf(setOff))
+    if (fen > 0) setOff.push({ month, fen: -fen })
+  }
+  const fen = sumOf(owed) + sumOf(setOff)
+  const spans = runsOf(open).map(({ first, last, n, each, isRest }) => {
+    const [span, sum] = [monthsInWords(first, last), n === 1 ? inYuan(each) : `${inYuan(each)} × ${n}`]
+    return { zh: `${span.zh}${isRest ? '补差额' : ''} ${sum}`, en: `${span.en}${isRest ? ', the difference,' : ''} ${sum}` }
+  })
+  const less = setOff.length === 0 ? '' : inYuan(-sumOf(setOff))
+  const sentence = {
+    zh: `${spans.map(({ zh }) => zh).join('，')}${less && `，抵扣此前多交的 ${less}`}，合计${inYuan(fen)}元`,
+    en: `${spans.map(({ en }) => en).join('; ')}${less && `; less ${less} paid too much before`}; in all ${inYuan(fen)} yuan`,
+  }
+  return { fen, parts: [...owed, ...setOff], sentence, late: lateAmong(open, when) }
+}
+
+/** Months that follow each other and lack the same amount. */
+function runsOf(open: readonly DuesMonth[]) {
+  const runs: { first: string; last: string; n: number; each: number; isRest: boolean }[] = []
+  for (const { month, due, paid } of open) {
+    const [run, each, isRest] = [runs.at(-1), due - paid, paid > 0]
+    if (run?.each === each && run.isRest === isRest && monthAfter(run.last) === month) Object.assign(run, { last: month, n: run.n + 1 })
+    else runs.push({ first: month, last: month, n: 1, each, isRest })
+  }
+  return runs
+}
+
+/** A difference that comes from a new assessment is nobody's delay. */
+function lateAmong(open: readonly DuesMonth[], when: When): Sentence | null {
+  const most = count('FEE-BACKPAY', 'months', when)
+  const oldest = open.find(({ paid }) => paid === 0)?.month
+  if (oldest === undefined || monthAfter(oldest, most) >= when.on.slice(0, 7)) return null
+  const [month, last] = [monthsInWords(oldest), monthsInWords(monthAfter(oldest, most))]
+  return said('FEE-BACKPAY', when, {
+    zh: `补交一般不超过${most}个月：${month.zh}的党费最迟应在${last.zh}交`,
+    en: `Dues are paid no more than ${most} months late as a rule: those of ${month.en} by ${last.en}`,
+  }).sentence
+}
+
+/** 自愿多交: where it goes. From the limit on, all of it goes to the centre. */
+export function voluntaryDues(fen: number, when: When): Ruled & { toCentre: boolean } {
+  const limit = count('FEE-LARGE', 'yuan', when)
+  const toCentre = fen >= limit * 100
+  return {
+    toCentre,
+    ...said('FEE-LARGE', when, {
+      zh: `自愿一次多交${inYuan(fen)}元，${toCentre ? `达到${limit}元，全部上缴中央` : `不足${limit}元，随当月党费上缴`}`,
+      en: `${inYuan(fen)} yuan given at once: ${toCentre ? `${limit} or more, so all of it goes to the centre` : `less than ${limit}, so it goes up with the month's dues`}`,
+    }),
+  }
+}

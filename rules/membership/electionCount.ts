@@ -1,0 +1,256 @@
+/** The arithmetic of an election: who is expected, whether the ballots add up, and who is elected. The same while it is typed, on the server and on paper. */
+import { fractionOf, inSigns, leastOf } from '../arithmetic.ts'
+import { said } from '../cite.ts'
+import { type Attendance, electionQuorum, electionWinner, resolution } from '../party-life/quorum.ts'
+import { count, rule, type Sentence, type When } from '../rule.ts'
+
+/** One ballot: for which office, how many seats, who stands on it, who casts it and why it is cast. */
+export interface Round {
+  office: 'MEMBER' | 'SECRETARY' | 'DEPUTY'
+  seats: number
+  candidates: string[]
+  body: 'MEETING' | 'COMMITTEE'
+  /** `TIE`: among those with equal votes alone. `OPEN`: for seats that an earlier ballot left empty. */
+  why: 'FIRST' | 'TIE' | 'OPEN'
+}
+
+interface Room {
+  /** Who has a vote on that day. */
+  electors: readonly string[]
+  present: readonly string[]
+  /** Those whom the superior has agreed not to count. */
+  consented: readonly string[]
+  /** How many of the meeting agree to that. */
+  agree: number
+}
+
+/** 应到会 and four fifths. Somebody is left out only with the superior's consent and the vote of the meeting, and never when they have come. */
+export function judgeSitting(room: Room, when: When): Attendance & { met: boolean; away: string[]; excluded: string[]; sums: Sentence[] } {
+  const present = room.electors.filter((id) => room.present.includes(id)).length
+  const away = room.consented.filter((id) => room.electors.includes(id) && !room.present.includes(id))
+  const all = room.electors.length
+  const vote = resolution({ eligible: all, agree: Math.min(room.agree, present) }, when)
+  const excluded = vote.met ? away : []
+  const eligible = all - excluded.length
+  const { met, sentence } = electionQuorum({ eligible, present }, when)
+  const asked = {
+    zh: `上级同意${away.length}人不计入应到会；大会表决赞成${room.agree}人，须有${vote.need}人`,
+    en: `The superior consents to leaving out ${away.length}; ${room.agree} of the meeting agree, ${vote.need} are needed`,
+  }
+  const leftOut = vote.met
+    ? {
+        zh: `${asked.zh}，通过：应到会${all}－${away.length}＝${eligible}人`,
+        en: `${asked.en}: passed, ${all} − ${away.length} = ${eligible} are expected`,
+      }
+    : { zh: `${asked.zh}，没有通过：应到会仍是${all}人`, en: `${asked.en}: not passed, ${all} are still expected` }
+  return {
+    eligible,
+    present,
+    met,
+    away,
+    excluded,
+    sums: [...(away.length === 0 ? [] : [said('ELEC-EXCLUSION', when, leftOut).sentence]), sentence],
+  }
+}
+
+/** 监票人 and 计票人. @param able those present who are no candidates */
+export function tellersAmiss(
+  { scrutineers, counters }: { scrutineers: readonly string[]; counters: readonly string[] },
+  able: readonly string[],
+  when: When,
+): Sentence | undefined {
+  const least = count('ELEC-TELLERS', 'min', when)
+  const all = [...scrutineers, ...counters]
+  const say = (zh: string, en: string) => said('ELEC-TELLERS', when, { zh, en }).sentence
+  if (all.some((id) => !able.includes(id)))
+    return say('监票人、计票人要从到会的、不是候选人的党员中推选，请换一位', 'Tellers are present and no candidates; choose somebody else')
+  if (new Set(all).size < all.length) return say('一个人不能既监票又计票，请换一位', 'Nobody both watches and counts; choose somebody else')
+  return scrutineers.length < least ? say(`请选至少${least}名监票人`, `Choose at least ${least} scrutineer`) : undefined
+}
+
+/** What the tellers counted. Whoever stands in `votes` and not on the ballot was written in (另选他人). */
+export interface Tally {
+  handedOut: number
+  returned: number
+  invalid: number
+  votes: { memberId: string; agree: number; abstain: number }[]
+}
+
+interface Line {
+  memberId: string
+  agree: number
+  against: number
+  abstain: number
+  writtenIn: boolean
+  result: 'ELECTED' | 'TIED' | 'NOT_ELECTED'
+  why: Sentence
+}
+
+export interface Counted {
+  /** What does not add up; then nothing else is said. `field` is a number of the tally, `votes`, or the id of a member. */
+  amiss?: { field: string; sentence: Sentence }
+  /** More ballots came back than there were voters. */
+  isVoid: boolean
+  /** The most votes first. */
+  lines: Line[]
+  elected: string[]
+  tied: string[]
+  /** Each sum, the outcome last. */
+  sums: Sentence[]
+}
+
+const nothing = { isVoid: false, lines: [], elected: [], tied: [], sums: [] }
+const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, n) => sum + n, 0)
+
+export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: When): Counted {
+  const { handedOut, returned, invalid, votes } = tally
+  if (returned > Math.min(handedOut, heads.present)) {
+    const [zh, en] =
+      returned > handedOut ? [`发出的${handedOut}张`, `${handedOut} handed out`] : [`投票的${heads.present}人`, `${heads.present} voters`]
+    const sentence = {
+      zh: `收回${returned}张，多于${zh}：这次投票无效，应当重新投票`,
+      en: `${returned} ballots came back, more than the ${en}: the vote is void and is taken again`,
+    }
+    return { ...nothing, isVoid: true, sums: [said('ELEC-BALLOT-VALID', when, sentence).sentence] }
+  }
+  const amiss = tallyAmiss(round, heads, tally)
+  if (amiss !== undefined) return { ...nothing, amiss }
+  const valid = returned - invalid
+  const { need } = electionWinner({ ...heads, agree: 0 }, when)
+  // Those in a run-off have had more than half already (ELEC-TIE).
+  const passed = votes.filter(({ agree }) => round.why === 'TIE' || agree >= need)
+  const ahead = (agree: number) => passed.filter((other) => other.agree > agree).length
+  const level = (agree: number) => passed.filter((other) => other.agree === agree).length
+  const lines = [...votes]
+    .sort((a, b) => b.agree - a.agree)
+    .map((vote): Line => {
+      const { memberId, agree, abstain } = vote
+      const writtenIn = !round.candidates.includes(memberId)
+      const line = (result: Line['result'], zh: string, en: string): Line => ({
+        ...vote,
+        against: writtenIn ? 0 : valid - agree - abstain,
+        writtenIn,
+        result,
+        why: { zh, en },
+      })
+      if (!passed.includes(vote))
+        return line('NOT_ELECTED', `差${need - agree}票过半，未当选`, `${need - agree} short of a majority: not elected`)
+      if (ahead(agree) + level(agree) <= round.seats) return line('ELECTED', '当选', 'Elected')
+      if (ahead(agree) < round.seats) return line('TIED', '票数相等，再次投票', 'Tied: another vote')
+      return line('NOT_ELECTED', `名次在${round.seats}名以后，未当选`, `Not among the first ${round.seats}: not elected`)
+    })
+  const [elected = [], tied = []] = ['ELECTED', 'TIED'].map((is) =>
+    lines.flatMap(({ memberId, result }) => (result === is ? [memberId] : [])),
+  )
+  const papers = said('ELEC-BALLOT-VALID', when, {
+    zh: `发出${handedOut}张，收回${returned}张（${returned}≤${handedOut}），投票有效；有效票${returned}－${invalid}＝${valid}张`,
+    en: `${handedOut} handed out, ${returned} returned (${returned} ≤ ${handedOut}): the vote is valid; ${returned} − ${invalid} = ${valid} ballots count`,
+  })
+  return {
+    isVoid: false,
+    lines,
+    elected,
+    tied,
+    sums: [papers.sentence, toWin(round, heads, when), outcome(round, elected.length, tied.length, when)],
+  }
+}
+
+/** What it takes to be elected in this round. */
+export function toWin({ why }: Pick<Round, 'why'>, heads: Attendance, when: When): Sentence {
+  if (why === 'TIE') return said('ELEC-TIE', when, { zh: '再次投票，得赞成票多的当选', en: 'In a run-off the most votes win' }).sentence
+  const byPresent = rule('ELEC-WINNER', when).params['winnerBase'] === 'PRESENT'
+  const [base, zh, en] = byPresent ? [heads.present, '实到会', 'present'] : [heads.eligible, '应到会', 'expected']
+  const { need } = electionWinner({ ...heads, agree: 0 }, when)
+  const sum = inSigns(need, base, fractionOf('ELEC-WINNER', 'test', when))
+  return said('ELEC-WINNER', when, {
+    zh: `赞成票须超过${zh}${base}人的半数，至少${need}票（${sum}）`,
+    en: `More than half of the ${base} ${en} must agree: ${need} votes (${sum})`,
+  }).sentence
+}
+
+function outcome({ seats }: Round, elected: number, tied: number, when: When): Sentence {
+  const [zh, en, open] = [`应选${seats}人，当选${elected}人`, `${elected} elected for ${seats} seats`, seats - elected]
+  if (open === 0) return { zh: `${zh}。`, en: `${en}.` }
+  return tied > 0
+    ? said('ELEC-TIE', when, {
+        zh: `${zh}；${tied}人票数相等，就这${tied}人再次投票，选${open}人`,
+        en: `${en}; ${tied} are tied, and another vote among them fills ${open}`,
+      }).sentence
+    : said('ELEC-FEWER', when, { zh: `${zh}，还缺${open}人：不足的名额另行选举`, en: `${en}: another election fills the other ${open}` })
+        .sentence
+}
+
+/** Numbers that no box of ballots can give. */
+function tallyAmiss(
+  { seats, candidates, why }: Round,
+  { present }: Attendance,
+  { handedOut, returned, invalid, votes }: Tally,
+): Counted['amiss'] {
+  const at = (field: string, zh: string, en: string) => ({ field, sentence: { zh, en } })
+  const valid = returned - invalid
+  if (handedOut > present)
+    return at(
+      'handedOut',
+      `发出${handedOut}张，多于到会的${present}人：一人一张，不能代投，请核对。`,
+      `${handedOut} ballots for ${present} voters: one each, and nobody votes for another. Count again.`,
+    )
+  if (valid < 0)
+    return at(
+      'invalid',
+      `无效票${invalid}张，多于收回的${returned}张，请核对。`,
+      `${invalid} invalid of ${returned} returned; count again.`,
+    )
+  const ids = votes.map(({ memberId }) => memberId)
+  if (new Set(ids).size < ids.length || candidates.some((id) => !ids.includes(id)))
+    return at('votes', '请给每位候选人填一次赞成票数，没有的填0。', 'Give the votes of each candidate once; 0 where there are none.')
+  const written = votes.filter(({ memberId }) => !candidates.includes(memberId))
+  if (why === 'TIE' && written.length > 0)
+    return at('votes', '再次投票只在票数相等的人中选，不能另选他人。', 'A run-off is among those who are tied; nobody is written in.')
+  const over = votes.find(({ agree, abstain }) => agree + abstain > valid)
+  if (over !== undefined)
+    return at(
+      over.memberId,
+      `赞成加弃权共${over.agree + over.abstain}票，多于有效票${valid}张，请核对。`,
+      `${over.agree + over.abstain} agree or abstain on ${valid} valid ballots; count again.`,
+    )
+  const total = sumOf(votes.map(({ agree }) => agree))
+  if (total > valid * seats)
+    return at(
+      'votes',
+      `赞成票合计${total}票，多于${valid}张×${seats}人＝${valid * seats}票：多选的票是无效票，请重新清点。`,
+      `${total} votes in all, more than ${valid} ballots × ${seats} seats = ${valid * seats}: a ballot with too many is invalid. Count again.`,
+    )
+  const others = sumOf(written.map(({ agree }) => agree))
+  const against = sumOf(votes.filter((vote) => !written.includes(vote)).map(({ agree, abstain }) => valid - agree - abstain))
+  return others > against
+    ? at(
+        'votes',
+        `另选他人${others}票，多于不赞成票合计${against}票：弃权的不能另选他人，请核对。`,
+        `${others} votes are written in, but only ${against} are against a candidate: whoever abstains writes nobody in.`,
+      )
+    : undefined
+}
+
+/** Is a committee near enough to its number to stay smaller? @param size those who sit in it so far */
+export function isNearlyFull(size: number, open: number, when: When): boolean {
+  const { seats } = rule('ORG-COMMITTEE-MIN', when).params as { seats: { min: number } }
+  return open > 0 && open <= count('ELEC-FEWER', 'max', when) && size >= seats.min
+}
+
+/** The meeting's vote on leaving the empty seats empty. */
+export function judgeFewer({ eligible, present }: Attendance, agree: number, when: When): { met: boolean; sentence: Sentence } {
+  if (agree > present)
+    return {
+      met: false,
+      sentence: { zh: `同意的${agree}人多于到会的${present}人，请核对。`, en: `${agree} agree of ${present} present; count again.` },
+    }
+  const fraction = fractionOf('ELEC-FEWER', 'test', when)
+  const need = leastOf(eligible, fraction)
+  const met = agree >= need
+  const sum = inSigns(agree, eligible, fraction)
+  const { sentence } = said('ELEC-FEWER', when, {
+    zh: `应到会${eligible}人，同意减少名额的${agree}人，须有${need}人（${sum}）：${met ? '不再另行选举' : '没有通过，不足的名额另行选举'}`,
+    en: `${agree} of ${eligible} agree to fewer seats, ${need} are needed (${sum}): ${met ? 'no other election is held' : 'not passed, another election is held'}`,
+  })
+  return { met, sentence }
+}

@@ -1,0 +1,210 @@
+/** Where an election stands, read from what has happened in it: who is elected, which ballot comes next, and what must be done before it. */
+import { leastCandidates } from './candidates.ts'
+import { isNearlyFull, type Round } from './electionCount.ts'
+import type { Attendance } from '../party-life/quorum.ts'
+import type { Sentence, When } from '../rule.ts'
+
+type Office = Round['office']
+
+/** What the superior has approved to be elected. */
+export interface Plan {
+  /** Seats of the committee that are filled now. */
+  members: number
+  secretary: boolean
+  deputy: boolean
+  /** In a by-election, the committee that stays, and the secretary who does. */
+  staying: string[]
+  leader: string | null
+}
+
+/** Candidates for each office; those for 书记 and 副书记 in the order that is approved. */
+export type Slate = Record<Office, string[]>
+
+/** A meeting that was able to elect. */
+export interface Sitting extends Attendance {
+  body: Round['body']
+  on: string
+}
+
+export type Happening =
+  | { is: 'slate'; slate: Slate }
+  | { is: 'sitting'; sitting: Sitting }
+  | { is: 'count'; office: Office; elected: readonly string[]; tied: readonly string[]; isVoid: boolean }
+  /** The last count was written down wrongly. */
+  | { is: 'strike' }
+  /** Somebody will not serve, or can no longer. */
+  | { is: 'decline'; memberId: string; on: string }
+  | { is: 'fewer' }
+  | { is: 'annul' }
+
+export interface Course {
+  plan: Plan
+  /** As approved last, without those who have dropped out; null before that. */
+  slate: Slate | null
+  elected: { office: Office; memberId: string; on: string }[]
+  /** Seats still to be filled. */
+  open: Record<Office, number>
+  /** Those who stay and those who are elected to it; null where there is no committee. */
+  committee: string[] | null
+  round: Round | null
+  /** The meeting at which that round can be cast. */
+  sitting: Sitting | null
+  next: 'NOMINATE' | 'MEETING' | 'SESSION' | 'VOTE' | 'REPORT'
+  /** The meeting that may leave the empty seats empty. */
+  mayReduce: Sitting | null
+  mayStrike: boolean
+}
+
+/** What still counts: nothing from before an annulment, and no count that was struck out, nor the meetings after it. */
+function standing(happenings: readonly Happening[]): Happening[] {
+  const kept: Happening[] = []
+  for (const happening of happenings) {
+    if (happening.is === 'annul') kept.length = 0
+    else if (happening.is === 'strike') kept.length = Math.max(0, kept.map(({ is }) => is).lastIndexOf('count'))
+    else kept.push(happening)
+  }
+  return kept
+}
+
+interface SoFar {
+  slate: Slate | null
+  elected: Course['elected']
+  seats: number
+  tie: { office: Office; among: readonly string[]; on: string } | null
+  sittings: Sitting[]
+  voted: Office[]
+}
+
+const without = (ids: readonly string[], gone: readonly string[]) => ids.filter((id) => !gone.includes(id))
+const holders = ({ elected }: Pick<SoFar, 'elected'>, office: Office) =>
+  elected.flatMap((one) => (one.office === office ? [one.memberId] : []))
+
+function afterwards(now: SoFar, happening: Happening): SoFar {
+  if (happening.is === 'slate') return { ...now, slate: happening.slate, tie: null, sittings: [] }
+  if (happening.is === 'sitting') return { ...now, sittings: [happening.sitting, ...now.sittings] }
+  if (happening.is === 'fewer') return { ...now, seats: holders(now, 'MEMBER').length, tie: null }
+  if (happening.is === 'count') {
+    const { office, elected, tied, isVoid } = happening
+    if (isVoid) return now
+    const on = now.sittings.find(({ body }) => office !== 'MEMBER' || body === 'MEETING')?.on ?? ''
+    return {
+      ...now,
+      elected: [...now.elected, ...elected.map((memberId) => ({ office, memberId, on }))],
+      tie: tied.length > 0 ? { office, among: tied, on } : null,
+      // Another committee has not met yet.
+      sittings: now.sittings.filter(({ body }) => office !== 'MEMBER' || body === 'MEETING'),
+      voted: [...now.voted, office],
+    }
+  }
+  if (happening.is !== 'decline' || now.slate === null) return now
+  const gone = [happening.memberId]
+  const { MEMBER, SECRETARY, DEPUTY } = now.slate
+  const next: SoFar = {
+    ...now,
+    slate: { MEMBER: without(MEMBER, gone), SECRETARY: without(SECRETARY, gone), DEPUTY: without(DEPUTY, gone) },
+    elected: now.elected.filter(({ memberId }) => !gone.includes(memberId)),
+    // Only a meeting that is still together votes again.
+    sittings: now.sittings.filter(({ body, on }) => body === 'MEETING' && on === happening.on),
+  }
+  if (now.tie === null) return next
+  const { office, on } = now.tie
+  const among = without(now.tie.among, gone)
+  if (among.length > (office === 'MEMBER' ? next.seats - holders(next, office).length : 1)) return { ...next, tie: { office, among, on } }
+  // All who are tied had more than half, and now there is room for them.
+  return { ...next, tie: null, elected: [...next.elected, ...among.map((memberId) => ({ office, memberId, on }))] }
+}
+
+const offices = ['MEMBER', 'SECRETARY', 'DEPUTY'] as const
+
+export function courseOf(plan: Plan, happenings: readonly Happening[], when: When): Course {
+  const kept = standing(happenings)
+  const now = kept.reduce(afterwards, { slate: null, elected: [], seats: plan.members, tie: null, sittings: [], voted: [] })
+  const { slate, elected, sittings, tie } = now
+  const committee = plan.members + plan.staying.length === 0 ? null : [...plan.staying, ...holders(now, 'MEMBER')]
+  const open = {
+    MEMBER: now.seats - holders(now, 'MEMBER').length,
+    SECRETARY: Number(plan.secretary) - holders(now, 'SECRETARY').length,
+    DEPUTY: Number(plan.deputy) - holders(now, 'DEPUTY').length,
+  }
+  const [ahead] = roundsAhead({ slate, elected, open, committee })
+  const isTie = tie !== null && tie.office === ahead?.office
+  // A secretary is one of the committee.
+  const stands = (id: string) => ahead?.office === 'MEMBER' || committee === null || committee.includes(id)
+  const round: Round | null =
+    ahead === undefined
+      ? null
+      : {
+          ...ahead,
+          candidates: ahead.candidates.filter(stands),
+          why: now.voted.includes(ahead.office) ? 'OPEN' : 'FIRST',
+          ...(isTie && { candidates: [...tie.among], why: 'TIE' }),
+        }
+  const sitting = sittings.find(({ body }) => body === round?.body) ?? null
+  const isShort = round?.office === 'MEMBER' && round.why === 'OPEN' && isNearlyFull(committee?.length ?? 0, round.seats, when)
+  const mayStrike = kept.filter(({ is }) => is !== 'sitting').at(-1)?.is === 'count'
+  const next = slate === null ? 'NOMINATE' : nextFor(round, sitting, when)
+  return { plan, slate, elected, open, committee, round, sitting, next, mayReduce: isShort ? sitting : null, mayStrike }
+}
+
+function nextFor(round: Round | null, sitting: Sitting | null, when: When): Course['next'] {
+  if (round === null) return 'REPORT'
+  const least = round.office === 'MEMBER' && round.why !== 'TIE' ? leastCandidates(round.seats, when).need : 1
+  if (round.candidates.length < least) return 'NOMINATE'
+  if (sitting !== null) return 'VOTE'
+  return round.body === 'MEETING' ? 'MEETING' : 'SESSION'
+}
+
+/** The ballots still to be cast, if all goes as approved: they are printed before the meeting. No deputy is elected where nobody stands for it. */
+export function roundsAhead({ slate, elected, open, committee }: Pick<Course, 'slate' | 'elected' | 'open' | 'committee'>): Round[] {
+  return offices.flatMap((office): Round[] => {
+    if (slate === null || open[office] === 0 || (office === 'DEPUTY' && slate.DEPUTY.length === 0)) return []
+    const candidates = without(slate[office], holders({ elected }, office === 'MEMBER' ? office : 'SECRETARY'))
+    return [
+      { office, seats: open[office], candidates, body: office === 'MEMBER' || committee === null ? 'MEETING' : 'COMMITTEE', why: 'FIRST' },
+    ]
+  })
+}
+
+/** Who may be a teller: whoever is present and stands for nothing that this meeting elects. Where a whole committee stands, another member watches. */
+export function tellersAmong(
+  { slate, round }: Pick<Course, 'slate' | 'round'>,
+  present: readonly string[],
+  electable: readonly string[],
+): string[] {
+  const leaders = [...(slate?.SECRETARY ?? []), ...(slate?.DEPUTY ?? []), ...(round?.candidates ?? [])]
+  if (round?.body !== 'COMMITTEE') return without(present, [...leaders, ...(slate?.MEMBER ?? [])])
+  return without(without(present, leaders).length > 0 ? present : electable, leaders)
+}
+
+/** What is wrong with a list of candidates for the seats that are open. @param electable who can be elected on the day */
+export function slateAmiss(
+  course: Pick<Course, 'plan' | 'elected' | 'open' | 'committee'>,
+  slate: Slate,
+  electable: readonly string[],
+  when: When,
+): Sentence | undefined {
+  const { open, committee, plan } = course
+  const say = (zh: string, en: string) => ({ zh, en })
+  const leaders = [...slate.SECRETARY, ...slate.DEPUTY]
+  if ([...slate.MEMBER, ...leaders].some((id) => !electable.includes(id)))
+    return say(
+      '候选人须是选举当天有被选举权的正式党员，请从名单中选。',
+      'A candidate is a full member who can be elected on that day; choose from the list.',
+    )
+  if (offices.some((office) => new Set(slate[office]).size < slate[office].length || (open[office] === 0 && slate[office].length > 0)))
+    return say('每人只写一次，只给空着的职位提名。', 'Name each person once, and only for seats that are open.')
+  const heads = [plan.leader, ...holders(course, 'SECRETARY'), ...holders(course, 'DEPUTY')]
+  if (slate.MEMBER.some((id) => committee?.includes(id)) || leaders.some((id) => heads.includes(id)))
+    return say('已经在任或当选的，不用再提名。', 'Whoever holds the seat or has been elected is not named again.')
+  const least = leastCandidates(open.MEMBER, when)
+  if (open.MEMBER > 0 && slate.MEMBER.length < least.need) return least.sentence
+  if (open.SECRETARY > 0 && slate.SECRETARY.length === 0) return say('请提名书记候选人。', 'Name a candidate for secretary.')
+  if (course.elected.length + slate.MEMBER.length + leaders.length === 0) return say('请提名副书记候选人。', 'Name a candidate for deputy.')
+  if (committee !== null && leaders.some((id) => !committee.includes(id) && !slate.MEMBER.includes(id)))
+    return say('书记、副书记从委员中选出，候选人也要是委员候选人。', 'Secretary and deputy come from the committee: name them for it too.')
+  if (slate.SECRETARY.length === 1 && slate.DEPUTY.length === 1 && new Set(leaders).size === 1)
+    return say('书记和副书记的候选人不能是同一个人。', 'One person is not the only candidate for both offices.')
+  return without(electable, [...slate.MEMBER, ...leaders]).length === 0
+    ? say('至少要留一名不是候选人的党员当监票人。', 'Leave at least one member who is no candidate, to watch the count.')
+    : undefined
+}

@@ -1,0 +1,70 @@
+/** When an election may be held, how long a term may be extended, and how large a committee is. */
+import { said } from '../cite.ts'
+import { addYears } from '../dates.ts'
+import { dated, remindOn } from '../deadlines.ts'
+import { count, rule, type Ruled, type When } from '../rule.ts'
+
+interface Ending {
+  nominalEndOn: string
+  extendedTo: string | null
+}
+
+interface Timing extends Ruled {
+  is: 'TOO_EARLY' | 'EARLY' | 'ON_TIME' | 'LATE'
+}
+
+/** On time is from the reminder to the end of the term. An election that is late is still held. */
+export function electionTiming({ nominalEndOn, extendedTo }: Ending, day: string, when: When): Timing {
+  const years = count('ORG-TERM-EXTEND', 'maxYears', when)
+  const [earliest, usual, last] = [addYears(nominalEndOn, -years), remindOn(nominalEndOn, when).day, extendedTo ?? nominalEndOn]
+  const [end, on, first] = [dated(last), dated(day), dated(earliest)]
+  const say = (is: Timing['is'], zh: string, en: string): Timing => ({
+    is,
+    ...said('ORG-TERM-EXTEND', when, { zh: `本届任期到${end.zh}，${zh}`, en: `The term ends on ${end.en}; ${en}` }),
+  })
+  if (day < earliest)
+    return say(
+      'TOO_EARLY',
+      `提前换届不超过${years}年，最早${first.zh}选举；班子缺人的，请办补选`,
+      `an election is at most ${years} year early, from ${first.en}. Fill empty seats by a by-election`,
+    )
+  if (day < usual)
+    return say(
+      'EARLY',
+      `${on.zh}选举是提前换届，要写明原因、报上级批准`,
+      `an election on ${on.en} is early: give the reason, and the superior approves it`,
+    )
+  if (day <= last) return say('ON_TIME', `${on.zh}选举是按期换届`, `an election on ${on.en} is on time`)
+  return say('LATE', `${on.zh}选举已过届满之日，请尽早举行`, `an election on ${on.en} is after that: hold it as soon as you can`)
+}
+
+/** An extension is counted from the day on which the term first was to end, however often it is granted. */
+export function extensionOf({ nominalEndOn, extendedTo }: Ending, until: string, when: When): { met: boolean; latest: string } & Ruled {
+  const years = count('ORG-TERM-EXTEND', 'maxYears', when)
+  const latest = addYears(nominalEndOn, years)
+  const [end, now, last] = [dated(nominalEndOn), dated(extendedTo ?? nominalEndOn), dated(latest)]
+  const isLonger = until > (extendedTo ?? nominalEndOn)
+  const sentence = isLonger
+    ? {
+        zh: `本届任期原定到${end.zh}，延期不超过${years}年，最迟到${last.zh}`,
+        en: `The term was to end on ${end.en}; it is extended by ${years} year at most, until ${last.en}`,
+      }
+    : { zh: `本届任期现在就到${now.zh}，请选这以后的日子`, en: `The term lasts until ${now.en} as it is; choose a later day` }
+  return { met: isLonger && until <= latest, latest, ...said('ORG-TERM-EXTEND', when, sentence) }
+}
+
+/** How many seats the committee of a branch has; none below the threshold. It advises: the superior may approve otherwise. */
+export function committeeAdvice(full: number, when: When): { usual: number; fewest: number; hardMax: number } & Ruled {
+  const { min, seats } = rule('ORG-COMMITTEE-MIN', when).params as { min: number; seats: { min: number; max: number; hardMax: number } }
+  const sentence =
+    full < min
+      ? {
+          zh: `正式党员${full}人，不足${min}人：不设委员会，由党员大会选书记`,
+          en: `${full} full members, fewer than ${min}: no committee, the meeting elects the secretary`,
+        }
+      : {
+          zh: `正式党员${full}人，达到${min}人：设委员会，委员${seats.min}至${seats.max}人，不超过${seats.hardMax}人`,
+          en: `${full} full members, ${min} or more: a committee of ${seats.min} to ${seats.max}, never more than ${seats.hardMax}`,
+        }
+  return { usual: full < min ? 0 : seats.min, fewest: seats.min, hardMax: seats.hardMax, ...said('ORG-COMMITTEE-MIN', when, sentence) }
+}

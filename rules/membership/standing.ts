@@ -1,0 +1,49 @@
+/** Times that pass before a membership is stopped or ended for other reasons than lost contact (deadlines.ts), and those of a disposition. */
+import { addMonths, addYears } from '../dates.ts'
+import { dated, type Deadline, deadline } from '../deadlines.ts'
+import { count, rule } from '../rule.ts'
+
+/** First day on which the membership of somebody who studies abroad, and has not come back, is stopped as a rule. @param at the county */
+export function abroadSuspensionFrom(leftOn: string, at: string): Deadline {
+  const when = { on: leftOn, at }
+  const years = count('MEM-ABROAD', 'years', when)
+  const day = addYears(leftOn, years)
+  return deadline('MEM-ABROAD', when, day, {
+    zh: `${dated(leftOn).zh}出国（境）学习，满${years}年未归的，从${dated(day).zh}起可以停止党籍`,
+    en: `Abroad since ${dated(leftOn).en}: not back after ${years} years, membership may be stopped from ${dated(day).en}`,
+  })
+}
+
+/** First day on which somebody counts as having dropped out. @param since from which day they stayed away, paid no dues or did no work */
+export function droppedOutFrom(since: string, at: string): Deadline {
+  const when = { on: since, at }
+  const months = count('MEM-SELF-LEAVE', 'months', when)
+  const day = addMonths(since, months)
+  return deadline('MEM-SELF-LEAVE', when, day, {
+    zh: `自${dated(since).zh}起连续${months}个月的，从${dated(day).zh}起可以认定为自行脱党`,
+    en: `Since ${dated(since).en}: after ${months} months without a break, they count as having dropped out from ${dated(day).en}`,
+  })
+}
+
+const monthsTo = (name: 'mend' | 'appeal', on: string, at: string): number =>
+  (rule('MEM-DISPOSAL-TIMES', { on, at }).params[name] as { months: number }).months
+
+/** Last day of a time to mend that is announced on this day. */
+export function mendedBy(announcedOn: string, at: string): Deadline {
+  const months = monthsTo('mend', announcedOn, at)
+  const day = addMonths(announcedOn, months)
+  return deadline('MEM-DISPOSAL-TIMES', { on: announcedOn, at }, day, {
+    zh: `${dated(announcedOn).zh}宣布，限期改正不超过${months}个月，最迟到${dated(day).zh}`,
+    en: `Announced on ${dated(announcedOn).en}: at most ${months} months to mend, until ${dated(day).en}`,
+  })
+}
+
+/** Last day for an appeal against a disposition that is announced on this day. */
+export function appealBy(announcedOn: string, at: string): Deadline {
+  const months = monthsTo('appeal', announcedOn, at)
+  const day = addMonths(announcedOn, months)
+  return deadline('MEM-DISPOSAL-TIMES', { on: announcedOn, at }, day, {
+    zh: `${dated(announcedOn).zh}宣布，不服的可以在${months}个月内、${dated(day).zh}以前申诉`,
+    en: `Announced on ${dated(announcedOn).en}: an appeal is open for ${months} months, until ${dated(day).en}`,
+  })
+}

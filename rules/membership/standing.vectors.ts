@@ -1,0 +1,32 @@
+/** States and ends, worked out by hand from 党员教育管理工作条例 Art.24 and 党章 Art.9. A month that lacks the day ends on its last. */
+import { removalFrom, suspensionFrom } from '../deadlines.ts'
+import { abroadSuspensionFrom, droppedOutFrom } from './standing.ts'
+
+const firstDays = {
+  SUSPENDED_LOST: suspensionFrom,
+  REMOVED_LOST: removalFrom,
+  SUSPENDED_STUDY: abroadSuspensionFrom,
+  REMOVED_IDLE: droppedOutFrom,
+}
+
+/** What is decided, the day its time runs from, and the first day on which it can be. */
+export const standingVectors: readonly (readonly [what: keyof typeof firstDays, since: string, first: string])[] = [
+  // Six months; the first is that of the domain reference.
+  ['SUSPENDED_LOST', '2026-01-15', '2026-07-15'],
+  ['SUSPENDED_LOST', '2026-08-31', '2027-02-28'],
+  ['SUSPENDED_LOST', '2027-08-31', '2028-02-29'],
+  ['SUSPENDED_LOST', '2026-12-31', '2027-06-30'],
+  ['SUSPENDED_LOST', '2028-02-29', '2028-08-29'],
+  // Two years from the decision; the first is that of the domain reference.
+  ['REMOVED_LOST', '2026-08-01', '2028-08-01'],
+  ['REMOVED_LOST', '2028-02-29', '2030-02-28'],
+  ['REMOVED_LOST', '2026-02-28', '2028-02-28'],
+  // Five years.
+  ['SUSPENDED_STUDY', '2021-09-01', '2026-09-01'],
+  ['SUSPENDED_STUDY', '2024-02-29', '2029-02-28'],
+  // Six months.
+  ['REMOVED_IDLE', '2026-03-31', '2026-09-30'],
+  ['REMOVED_IDLE', '2026-07-01', '2027-01-01'],
+]
+
+export const firstDayOf = (what: keyof typeof firstDays, since: string, at: string): string => firstDays[what](since, at).day

@@ -1,0 +1,67 @@
+/** 党内统计: the day it is taken on, the bands of age, and the difference to the year before in a sentence. */
+import { addMonths } from '../dates.ts'
+import { count, type Sentence } from '../rule.ts'
+
+const ruleId = 'MEM-STATISTICS'
+
+/** The day as of which a year is counted. */
+export const yearEnd = (year: number): string => `${year}-12-31`
+
+/** Last day for locking a year. */
+export const lockBy = (year: number, at: string): string => addMonths(yearEnd(year), count(ruleId, 'months', { on: yearEnd(year), at }))
+
+export interface AgeBand {
+  /** The lowest age in it, in full years. */
+  from: number
+  words: Sentence
+}
+
+/** The bands of a year, the youngest first. */
+export function ageBands(year: number, at: string): [AgeBand, ...AgeBand[]] {
+  const stated = (name: string) => count(ruleId, name, { on: yearEnd(year), at })
+  const [min, max, years] = [stated('min'), stated('max'), stated('years')]
+  const between = Array.from({ length: (max - min) / years }, (_, n) => {
+    const [from, to] = [min + n * years + 1, min + (n + 1) * years]
+    return { from, words: { zh: `${from}至${to}岁`, en: `${from} to ${to}` } }
+  })
+  return [
+    { from: 0, words: { zh: `${min}岁及以下`, en: `${min} and under` } },
+    ...between,
+    { from: max + 1, words: { zh: `${max + 1}岁及以上`, en: `${max + 1} and over` } },
+  ]
+}
+
+/** On 31 December everybody has had their birthday, also who was born on 29 February: the year of birth alone decides. */
+export function ageBandOf(bornOn: string, year: number, at: string): AgeBand {
+  const age = year - Number(bornOn.slice(0, 4))
+  const bands = ageBands(year, at)
+  return bands.findLast(({ from }) => from <= age) ?? bands[0]
+}
+
+/** One reason for which there are more members, or with a negative count fewer. */
+interface Reason {
+  words: Sentence
+  count: number
+}
+
+/** Beginning and end are counted apart from the reasons, so what the reasons leave open is said too. */
+export function explainYear(beginning: number, reasons: readonly Reason[], end: number): { unexplained: number; sentence: Sentence } {
+  const difference = end - beginning
+  const unexplained = difference - reasons.reduce((sum, reason) => sum + reason.count, 0)
+  const rest =
+    unexplained > 0
+      ? { zh: '原因不明的增加', en: 'more without a reason on record' }
+      : { zh: '原因不明的减少', en: 'fewer without a reason on record' }
+  const said = [...reasons, { words: rest, count: unexplained }].filter((reason) => reason.count !== 0)
+  const zh = said.map((reason) => `${reason.words.zh}${Math.abs(reason.count)}人`).join('，')
+  const en = said.map((reason) => `${Math.abs(reason.count)} ${reason.words.en.toLowerCase()}`).join(', ')
+  const head = difference === 0 ? '与上年末相同' : `比上年末${difference > 0 ? '增加' : '减少'}${Math.abs(difference)}人`
+  const signed = difference === 0 ? '±0' : `${difference > 0 ? '+' : '−'}${Math.abs(difference)}`
+  return {
+    unexplained,
+    sentence: {
+      zh: `党员${end}人，${head}${zh === '' ? '' : `：${zh}`}。`,
+      en: `${end} ${end === 1 ? 'member' : 'members'}, ${signed}${en === '' ? '' : `: ${en}`}.`,
+    },
+  }
+}

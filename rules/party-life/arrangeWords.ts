@@ -1,0 +1,109 @@
+/** How a proposed gathering is called, what it may be about, and why it is proposed, in words. */
+import { cite } from '../cite.ts'
+import { shortDay } from '../dates.ts'
+import { type GatheringKind, gatheringKinds } from './gatheringKinds.ts'
+import { nameOfPeriod, type Per } from '../periods.ts'
+import { type Sentence, type When, within } from '../rule.ts'
+
+const nameOf = (kind: GatheringKind): Sentence => within(gatheringKinds[kind])
+
+/** Who lectures stands on the agenda, so that the notice, the record and the printed minutes all say it. */
+export const lectureBy = (name: string): Sentence =>
+  name === '' ? { zh: '党课', en: 'Lecture' } : { zh: `党课：${name}`, en: `Lecture: ${name}` }
+
+/** Who lectures, as an item of an agenda says it: empty when it is not said yet, undefined when the item is something else. */
+export function lecturerIn(title: string): string | undefined {
+  const found = /^(?:党课|Lecture)(?:$|：|: ?)(.*)$/.exec(title)
+  return found === null ? undefined : (found[1] ?? '')
+}
+
+/** What is commonly on the agenda. */
+export const agendaFor = (kinds: readonly GatheringKind[]): Sentence[] =>
+  kinds.flatMap((kind): readonly Sentence[] => gatheringKinds[kind].agenda)
+
+/** 12月主题党日、支部党员大会. */
+export function titleFor(kinds: readonly GatheringKind[], day: string): Sentence {
+  const month = Number(day.slice(5, 7))
+  return {
+    zh: `${month}月${kinds.map((kind) => nameOf(kind).zh).join('、')}`,
+    en: `${kinds.map((kind) => nameOf(kind).en).join(' and ')}, ${day.slice(0, 7)}`,
+  }
+}
+
+/** A duty as a sentence names it: 第四季度支部党员大会. */
+function named(kind: GatheringKind, { period }: { period: string }): Sentence {
+  const per: Per = period.length === 4 ? 'YEAR' : period.includes('Q') ? 'QUARTER' : 'MONTH'
+  const when = nameOfPeriod({ per, id: period, start: '', end: '' })
+  // The year goes without saying where a month or a quarter is named.
+  const short = per === 'YEAR' ? when.zh : when.zh.slice('2026年'.length)
+  return { zh: `${short}${nameOf(kind).zh}`, en: `${nameOf(kind).en} of ${when.en}` }
+}
+
+/** Where these duties come from, each document once: 《…》第十六条、第十一条. */
+function sourcesOf(reasons: readonly Reason[], when: When): Sentence {
+  const cited = reasons.flatMap(({ duty }) => (duty === null ? [] : [cite(duty.ruleId, when)]))
+  const gather = (citations: readonly string[], and: string) => {
+    const byDocument = Map.groupBy(citations, (citation) => /^.*》/.exec(citation)?.[0] ?? citation)
+    return [...byDocument]
+      .map(
+        ([document, of]) =>
+          `${document}${[...new Set(of.map((each) => each.slice(document.length)))].filter((place) => place !== '').join(and)}`,
+      )
+      .join(and)
+  }
+  return {
+    zh: gather(
+      cited.map(({ zh }) => zh),
+      '、',
+    ),
+    en: gather(
+      cited.map(({ en }) => en),
+      ',',
+    ),
+  }
+}
+
+export interface Reason {
+  kind: GatheringKind
+  duty: { ruleId: string; period: string } | null
+}
+
+/** Why it is proposed: what it meets with its articles, and why this day. */
+export function whyGathering(reasons: readonly Reason[], because: Sentence, when: When): Sentence {
+  const owed = reasons.flatMap(({ kind, duty }) => (duty === null ? [] : [named(kind, duty)]))
+  const wished = reasons.flatMap(({ kind, duty }) => (duty === null ? [nameOf(kind)] : []))
+  const zh = [
+    ...(owed.length === 0 ? [] : [`${owed.length > 1 ? '合开一次，完成' : '完成'}${owed.map((each) => each.zh).join('、')}`]),
+    ...(wished.length === 0 ? [] : [`照惯例开展${wished.map((each) => each.zh).join('、')}`]),
+    because.zh,
+  ]
+  const en = [
+    ...(owed.length === 0 ? [] : [`${owed.length > 1 ? 'one gathering meets' : 'meets'} ${owed.map((each) => each.en).join(' and ')}`]),
+    ...(wished.length === 0 ? [] : [`${wished.map((each) => each.en).join(' and ')} as usual`]),
+    because.en,
+  ]
+  const source = sourcesOf(reasons, when)
+  const by = source.zh === '' ? { zh: '', en: '' } : { zh: `依据：${source.zh}`, en: ` ${source.en}` }
+  return { zh: `${zh.join('；')}。${by.zh}`, en: `${capital(en.join('; '))}.${by.en}` }
+}
+
+/** Why a kind is added to a gathering that is planned already. */
+export function whyAddition(reasons: readonly Reason[], title: string, day: string, when: When): Sentence {
+  const because = {
+    zh: `加到${shortDay(day)}已安排的“${title}”里，不用另开一次`,
+    en: `added to “${title}”, already planned for ${day}: no gathering more`,
+  }
+  return whyGathering(reasons, because, when)
+}
+
+/** Why something cannot be arranged any more. */
+export const whyUnmet = (reason: Reason, missing: number, when: When): Sentence => {
+  const what = reason.duty === null ? nameOf(reason.kind) : named(reason.kind, reason.duty)
+  const source = sourcesOf([reason], when)
+  return {
+    zh: `${what.zh}还差${missing}次，剩下的日子排不下了：请补开后补录，或向上级说明。${source.zh}`,
+    en: `${capital(what.en)}: ${missing} more than there are days left; hold it later as a late entry, or tell your superior. ${source.en}`,
+  }
+}
+
+const capital = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`

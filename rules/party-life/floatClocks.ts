@@ -1,0 +1,152 @@
+/** Clocks of a registration: what each asks, by when, and whom it speaks to. None of them does anything by itself to a member. */
+import { said } from '../cite.ts'
+import { addDays, addMonths } from '../dates.ts'
+import { type FloatState, isAway, isHosted } from './floatSteps.ts'
+import { count, type Ruled, type Sentence } from '../rule.ts'
+
+/** What is known of a registration when its clocks are read. Days in Asia/Shanghai, null where it has not happened. */
+export interface FloatFacts {
+  /** County of the home branch. */
+  county: string
+  state: FloatState
+  outOn: string
+  expectedBackOn: string | null
+  /** Where they went. */
+  areaCode: string
+  fixed: boolean
+  issuedOn: string | null
+  validUntil: string | null
+  movedOn: string | null
+  /** Since when at the present host. */
+  reportedOn: string | null
+  lastContactOn: string | null
+  lastReportOn: string | null
+  /** Last participation on record, at home or at the host. */
+  lastTookPartOn: string | null
+  lostSince: string | null
+}
+
+interface Kind {
+  /** Whom it reminds besides the one who keeps contact, never anybody above; without it nobody is reminded. */
+  tells?: readonly ('MEMBER' | 'HOST')[]
+  /** The day it runs from; null while it does not run. */
+  from: (facts: FloatFacts, today: string) => string | null
+  /** The day it ends: by default so many months later as its rule says. */
+  until?: (from: string, facts: FloatFacts) => string | null
+  says: (due: string, facts: FloatFacts, from: string) => Sentence
+}
+
+const later = (one: string, other: string) => (one > other ? one : other)
+const months = (ruleId: string, on: string, at: string) => count(ruleId, 'months', { on, at })
+
+const kinds = {
+  'FLOW-ARRIVE': {
+    tells: ['MEMBER'],
+    from({ state, movedOn, issuedOn, outOn }) {
+      const sent = state === 'MOVED' ? (movedOn ?? issuedOn) : state === 'PASS_ISSUED' ? issuedOn : null
+      // A pass may be issued before departure.
+      return sent && later(sent, outOn)
+    },
+    until: (from, { county }) => addDays(from, count('FLOW-ARRIVE', 'days', { on: from, at: county })),
+    says: (due) => ({
+      zh: `${due}前到流入地报到；逾期提醒本人和支部联系人。`,
+      en: `Report in by ${due}; then member and contact are reminded.`,
+    }),
+  },
+  'FLOW-CONTACT': {
+    tells: [],
+    from: ({ lastContactOn, outOn }) => lastContactOn ?? outOn,
+    until(from, { county, expectedBackOn }) {
+      const due = addMonths(from, months('FLOW-CONTACT', from, county))
+      // Whoever is back before then is met at home.
+      return expectedBackOn === null || due <= expectedBackOn ? due : null
+    },
+    says: (due) => ({ zh: `${due}前支部联系一次，问问近况。`, en: `The branch gets in touch by ${due}.` }),
+  },
+  'FLOW-REPORT': {
+    tells: ['MEMBER'],
+    from({ outOn, expectedBackOn, lastReportOn }, today) {
+      // Not of a trip of less than half a year, unless it goes on past its day.
+      if (expectedBackOn !== null && today <= expectedBackOn && expectedBackOn < addMonths(outOn, 6)) return null
+      const year = today.slice(0, 4)
+      return outOn < `${year}-07-01` && (lastReportOn ?? '') < `${year}-01-01` ? `${year}-01-01` : null
+    },
+    until: (from) => `${from.slice(0, 4)}-12-31`,
+    says: (due) => ({
+      zh: `${due.slice(0, 4)}年底前向支部汇报一次；已有的记录会先替您填好。`,
+      en: `Report back once by the end of ${due.slice(0, 4)}.`,
+    }),
+  },
+  'FLOW-RETURN': {
+    tells: ['MEMBER'],
+    from: ({ outOn }) => outOn,
+    until: (_from, { expectedBackOn }) => expectedBackOn,
+    says: (due) => ({
+      zh: `预计${due}返回；回来了请办返回查验，还没有回来请改预计日期。`,
+      en: `Expected back on ${due}: inspect the pass on return, or put the day right.`,
+    }),
+  },
+  'FLOW-TRANSFER': {
+    tells: ['MEMBER', 'HOST'],
+    from({ fixed, reportedOn, state, areaCode, county, movedOn, outOn }) {
+      if (!fixed) return null
+      // In another province nobody takes them in here, so it runs from the day they went there.
+      return isHosted(state) ? reportedOn : areaCode.startsWith(county.slice(0, 2)) ? null : (movedOn ?? outOn)
+    },
+    says: (due, { county }, from) => ({
+      zh: `到${due}在固定地点满${months('FLOW-TRANSFER', from, county)}个月，商量转移组织关系。`,
+      en: `From ${due} on, talk about a transfer.`,
+    }),
+  },
+  'FLOW-PASS-VALID': {
+    tells: ['MEMBER'],
+    from: ({ issuedOn, outOn }) => issuedOn ?? outOn,
+    until: (_from, { validUntil }) => validUntil,
+    says: (due) => ({ zh: `活动证${due}到期，请提前换发。`, en: `The pass ends on ${due}; renew it before.` }),
+  },
+  'FLOW-RADAR': {
+    tells: ['HOST'],
+    from: ({ state, lastTookPartOn, reportedOn, outOn }) => (isHosted(state) ? (lastTookPartOn ?? reportedOn ?? outOn) : null),
+    says(due, { lastTookPartOn: last }) {
+      const [zh, en] = last === null ? ['', ''] : [`最近一次参加是${last}。`, `Took part last on ${last}. `]
+      return {
+        zh: `${zh}到${due}若没有参加活动的${last === null ? '' : '新'}记录，先打个电话：可能是倒班、生病或换了工作。`,
+        en: `${en}If nothing ${last === null ? '' : 'new '}is on record until ${due}, ring first: shifts, illness or another job may be why.`,
+      }
+    },
+  },
+  'MEM-LOST-SUSPEND': {
+    from: ({ lostSince }) => lostSince,
+    says: (due, _facts, from) => ({
+      zh: `自${from}失去联系；${due}仍查找无果的，才可以研究停止党籍，请继续查找。`,
+      en: `Out of contact since ${from}; before ${due} nothing but looking further.`,
+    }),
+  },
+} satisfies Record<string, Kind>
+
+export type FloatClockRule = keyof typeof kinds
+export const floatClockRules = Object.keys(kinds) as FloatClockRule[]
+
+export interface FloatClock extends Ruled {
+  ruleId: FloatClockRule
+  dueOn: string
+  late: boolean
+  tells: Kind['tells']
+}
+
+/** Clocks that run today, the nearest first. */
+export function floatClocks(facts: FloatFacts, today: string): FloatClock[] {
+  if (!isAway(facts.state)) return []
+  // While contact is lost nothing runs but the time in which to look.
+  const running = floatClockRules.filter((ruleId) => (ruleId === 'MEM-LOST-SUSPEND') === (facts.state === 'LOST_CONTACT'))
+  const clocks = running.flatMap((ruleId): FloatClock[] => {
+    const { tells, from: begins, until, says }: Kind = kinds[ruleId]
+    const from = begins(facts, today)
+    const dueOn = from && (until === undefined ? addMonths(from, months(ruleId, from, facts.county)) : until(from, facts))
+    if (from === null || dueOn === null) return []
+    // A clock keeps the wording of the day it runs from: nobody is late overnight by what is laid down later.
+    const ruled = said(ruleId, { on: from, at: facts.county }, says(dueOn, facts, from))
+    return [{ ...ruled, ruleId, dueOn, late: today > dueOn, tells }]
+  })
+  return clocks.toSorted((one, other) => (one.dueOn < other.dueOn ? -1 : one.dueOn > other.dueOn ? 1 : 0))
+}

@@ -1,0 +1,67 @@
+/** What a floating member took part in, as the duties of the home branch count it. */
+import { said } from '../cite.ts'
+import type { Ruled, Sentence, When } from '../rule.ts'
+
+/** A duty of the home branch in a period, as one of its members stands to it. */
+export interface OwnDuty {
+  county: string
+  ruleId: string
+  ruleName: string
+  kind: string
+  period: string
+  periodStart: string
+  periodEnd: string
+}
+export interface TookPart {
+  on: string
+  kinds: readonly string[]
+  where: 'HOME' | 'HOST'
+  attendance: 'PRESENT' | 'LEAVE' | 'ABSENT'
+  place: string
+}
+export type Credit = 'MET_AT_HOME' | 'MET_AT_HOST' | 'EXCUSED' | 'OPEN' | 'NOT_YET'
+
+/**
+ * How a floating member stands to each duty: what was attended at the host is credited at home (FLOW-LIFE).
+ * @param isOut are they away still? Whoever is back takes part at home
+ */
+export function creditOf(duty: OwnDuty, parts: readonly TookPart[], today: string, isOut = true): Ruled & { credit: Credit } {
+  const within = parts.filter(({ on, kinds }) => on >= duty.periodStart && on <= duty.periodEnd && kinds.includes(duty.kind))
+  const at = (where: TookPart['where']) => within.find((part) => part.where === where && part.attendance === 'PRESENT')
+  const home = at('HOME')
+  const host = at('HOST')
+  const stands = (credit: Credit, sentence: Sentence) => ({
+    credit,
+    ...said('FLOW-LIFE', { on: duty.periodStart, at: duty.county }, sentence),
+  })
+  if (home !== undefined)
+    return stands('MET_AT_HOME', { zh: `${home.on}在${home.place}参加，已记。`, en: `Took part at ${home.place} on ${home.on}.` })
+  if (host !== undefined) {
+    return stands('MET_AT_HOST', {
+      zh: `${host.on}在流入地${host.place}参加，这里算已完成。`,
+      en: `Met at the host: ${host.place}, ${host.on}.`,
+    })
+  }
+  if (within.some(({ attendance }) => attendance === 'LEAVE')) return stands('EXCUSED', { zh: '已请假。', en: 'Asked for leave.' })
+  if (duty.periodStart > today) return stands('NOT_YET', { zh: '还没有到时候。', en: 'Not due yet.' })
+  if (duty.periodEnd < today)
+    return stands('OPEN', { zh: `到${duty.periodEnd}为止没有参加的记录。`, en: `Nothing was on record by ${duty.periodEnd}.` })
+  if (!isOut) return stands('OPEN', { zh: `${duty.periodEnd}前在家乡支部参加一次。`, en: `Take part once at home by ${duty.periodEnd}.` })
+  return stands('OPEN', {
+    zh: `${duty.periodEnd}前在流入地参加一次即可，不用赶回来。`,
+    en: `Take part once at the host by ${duty.periodEnd}; there is no need to travel home.`,
+  })
+}
+
+/** Two gatherings of the two branches at the same time: here one takes part, there one is excused. Votes are cast at home. */
+export function overlapSentence(home: { votes: boolean }, when: When): Ruled {
+  return home.votes
+    ? said('FLOW-PASS', when, {
+        zh: `与流入地活动同时：这次家乡要表决或选举，表决权在家乡支部，优先参加家乡的（可线上）。`,
+        en: `At the same time as the host's: a vote is taken at home, where your vote is; go there first, online if need be.`,
+      })
+    : said('FLOW-LIFE', when, {
+        zh: `与流入地活动同时：在流入地参加，家乡这次按外出记，不算缺席。`,
+        en: `At the same time as the host's: take part there; at home you are excused, not absent.`,
+      })
+}

@@ -1,0 +1,235 @@
+/**
+ * 流动党员: the life of a registration as a table of steps (domain.md §3). All that is done with it is one of them.
+ *
+ * REGISTERED_OUT 已登记    the branch knows where the member goes and who keeps contact; no pass yet.
+ * PASS_ISSUED    已发证    the home committee has issued the pass; the member has not reported at a host.
+ * REPORTED_IN    已报到    a host has taken the member in and so co-signed the pass.
+ * ASSIGNED       已编入    belongs to a branch or group of the host for daily life.
+ * PARTICIPATING  参加活动  has taken part there at least once.
+ * MOVED          已变更地点 left that host for another place; the pass stays, the next host is to be reported at.
+ * LOST_CONTACT   失联      followed up in vain; the pass rests. Found again, the member goes on as after a move.
+ * RETURNED       已返回    back home, the pass inspected and ended.
+ * CLOSED         已办结    nothing is left to do; so also once the membership has been transferred.
+ */
+import type { Sentence } from '../rule.ts'
+
+export const floatStates = [
+  'REGISTERED_OUT',
+  'PASS_ISSUED',
+  'REPORTED_IN',
+  'ASSIGNED',
+  'PARTICIPATING',
+  'MOVED',
+  'LOST_CONTACT',
+  'RETURNED',
+  'CLOSED',
+] as const
+export type FloatState = (typeof floatStates)[number]
+
+/** Who may take a step: 流出地党支部、流出地基层党委、流入地、本人; `RECORD` is the record of the host itself. */
+export type FloatSide = 'HOME' | 'HOME_COMMITTEE' | 'HOST' | 'MEMBER' | 'RECORD'
+
+/** What a step may ask beside its day, as the contract names it. */
+export type FloatField = 'branchId' | 'destination' | 'how' | 'note'
+
+/** Where a pass stands; null where none was issued. */
+export type PassState = 'ACTIVE' | 'SUSPENDED' | 'REVOKED' | 'EXPIRED' | 'CLOSED' | null
+
+export interface FloatStep extends Sentence {
+  from: readonly FloatState[]
+  /** The state it leads to; without one the state stays. */
+  to?: FloatState
+  by: readonly FloatSide[]
+  /** What is asked: the sentence said when it is missing, or `true` where it may be left out. */
+  asks?: Partial<Record<FloatField, Sentence | true>>
+  /** Days before the departure count too: always, as what is found out late, or from today on, as what is taken along. */
+  before?: 'ALWAYS' | 'FROM_TODAY'
+  /** Whoever registered the absence does not take it either. */
+  notRegistrar?: true
+  /** It depends on the pass too, and is refused with this sentence. */
+  needs?: Sentence & { pass: readonly PassState[] }
+  /** What becomes of the pass. */
+  pass?: 'ACTIVE' | 'SUSPENDED' | 'REVOKED' | 'CLOSED'
+  /** The host's part ends with it. */
+  leavesHost?: true
+  /** It cannot be undone, so it is confirmed once more. */
+  final?: true
+}
+
+const away: readonly FloatState[] = ['REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED']
+const open: readonly FloatState[] = [...away, 'LOST_CONTACT']
+const hosted: readonly FloatState[] = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING']
+
+/** Is somebody still away? What has ended is history. */
+export const isAway = (state: FloatState): boolean => open.includes(state)
+/** Does a host look after them? */
+export const isHosted = (state: FloatState): boolean => hosted.includes(state)
+
+/** What the committee decides on a pass that was issued. */
+const onPass = {
+  by: ['HOME_COMMITTEE'],
+  asks: { note: { zh: '请写明原因，本人也看得到。', en: 'Say why; the member reads it too.' } },
+  before: 'FROM_TODAY',
+} as const satisfies Partial<FloatStep>
+const ended: Sentence = { zh: '这张证已经收回或办结，请发一张新的。', en: 'This pass has ended; issue a new one.' }
+
+const steps = {
+  // Where there is a pass it is renewed, and the old one ends.
+  ISSUE: {
+    zh: '发证',
+    en: 'issue the pass',
+    from: away,
+    by: ['HOME_COMMITTEE'],
+    before: 'FROM_TODAY',
+    notRegistrar: true,
+    needs: {
+      pass: [null, 'ACTIVE', 'EXPIRED', 'REVOKED', 'CLOSED'],
+      zh: '证在暂停中，请先恢复或收回。',
+      en: 'The pass rests: resume it or take it back first.',
+    },
+  },
+  SUSPEND: { zh: '暂停活动证', en: 'suspend the pass', from: open, ...onPass, needs: { pass: ['ACTIVE'], ...ended }, pass: 'SUSPENDED' },
+  RESUME: { zh: '恢复活动证', en: 'resume the pass', from: away, ...onPass, needs: { pass: ['SUSPENDED'], ...ended }, pass: 'ACTIVE' },
+  REVOKE: {
+    zh: '收回活动证',
+    en: 'take the pass back',
+    from: open,
+    ...onPass,
+    needs: { pass: ['ACTIVE', 'SUSPENDED'], ...ended },
+    pass: 'REVOKED',
+    final: true,
+  },
+  REPORT_IN: {
+    zh: '报到',
+    en: 'report in',
+    from: ['PASS_ISSUED', 'MOVED'],
+    to: 'REPORTED_IN',
+    by: ['HOST', 'MEMBER'],
+    needs: {
+      pass: ['ACTIVE'],
+      zh: '活动证在暂停中、已收回或已到期，现在不能报到，请联系家乡支部。',
+      en: 'The pass rests, was taken back or has ended, so you cannot report in now; ask your home branch.',
+    },
+  },
+  TAKE_PART: { zh: '参加活动', en: 'take part', from: ['ASSIGNED'], to: 'PARTICIPATING', by: ['RECORD'] },
+  CERTIFY: { zh: '开证明信', en: 'write the letter', from: ['REGISTERED_OUT'], by: ['HOME'], before: 'FROM_TODAY' },
+  // Without a branch it is the one where the step is taken.
+  ASSIGN: { zh: '编入支部', en: 'assign to a branch', from: hosted, to: 'ASSIGNED', by: ['HOST'], asks: { branchId: true } },
+  CONTACT: {
+    zh: '联系',
+    en: 'keep contact',
+    from: open,
+    by: ['HOME', 'HOST'],
+    asks: { how: { zh: '请选择联系方式。', en: 'Choose how contact was made.' } },
+    before: 'ALWAYS',
+  },
+  REPORT_BACK: {
+    zh: '汇报',
+    en: 'report back',
+    from: open,
+    by: ['HOME', 'MEMBER'],
+    asks: { note: { zh: '请写几句近况。', en: 'Write a few lines.' } },
+  },
+  MOVE: {
+    zh: '变更地点',
+    en: 'move to another place',
+    from: ['PASS_ISSUED', ...hosted],
+    to: 'MOVED',
+    by: ['HOME', 'HOST', 'MEMBER'],
+    asks: { destination: { zh: '请填写新的地点。', en: 'Say where to.' } },
+    leavesHost: true,
+  },
+  FIND: {
+    zh: '恢复联系',
+    en: 'find again',
+    from: ['LOST_CONTACT'],
+    to: 'MOVED',
+    by: ['HOME', 'HOST'],
+    asks: { destination: true, note: { zh: '请写明怎样恢复联系的。', en: 'Say how contact was made again.' } },
+    pass: 'ACTIVE',
+  },
+  RETURN: {
+    zh: '返回查验',
+    en: 'inspect on return',
+    from: open,
+    to: 'RETURNED',
+    by: ['HOME'],
+    asks: { note: true },
+    pass: 'CLOSED',
+    leavesHost: true,
+    final: true,
+  },
+  LOSE: {
+    zh: '认定失联',
+    en: 'declare contact lost',
+    from: away,
+    to: 'LOST_CONTACT',
+    by: ['HOME'],
+    asks: { note: { zh: '请写明查找的经过。', en: 'Say how they were looked for.' } },
+    before: 'ALWAYS',
+    pass: 'SUSPENDED',
+    leavesHost: true,
+    final: true,
+  },
+  CLOSE: {
+    zh: '办结',
+    en: 'close',
+    from: ['RETURNED', 'LOST_CONTACT'],
+    to: 'CLOSED',
+    by: ['HOME'],
+    asks: { note: true },
+    pass: 'CLOSED',
+    final: true,
+  },
+} as const satisfies Record<string, FloatStep>
+
+export type FloatAction = keyof typeof steps
+export const floatSteps: Readonly<Record<FloatAction, FloatStep>> = steps
+export const floatActions = Object.keys(steps) as [FloatAction, ...FloatAction[]]
+
+/** A step that members cannot take for themselves takes another person: nobody takes it on their own absence, whatever post they hold. */
+export const isAnothers = (action: FloatAction): boolean => !floatSteps[action].by.includes('MEMBER')
+
+export const floatStateWords: Record<FloatState, Sentence> = {
+  REGISTERED_OUT: { zh: '已登记外出', en: 'registered' },
+  PASS_ISSUED: { zh: '已发证，待报到', en: 'pass issued, to report in' },
+  REPORTED_IN: { zh: '已报到', en: 'reported in' },
+  ASSIGNED: { zh: '已编入支部', en: 'assigned' },
+  PARTICIPATING: { zh: '参加流入地活动', en: 'takes part at the host' },
+  MOVED: { zh: '已变更地点，待报到', en: 'moved, to report in' },
+  LOST_CONTACT: { zh: '失去联系', en: 'contact lost' },
+  RETURNED: { zh: '已返回', en: 'returned' },
+  CLOSED: { zh: '已办结', en: 'closed' },
+}
+
+/** A registration as its steps see it. */
+export interface Standing {
+  state: FloatState
+  passState: PassState
+}
+
+export interface FloatMove {
+  /** The side on which it is taken. */
+  side: FloatSide
+  state: FloatState
+  pass: NonNullable<FloatStep['pass']> | null
+}
+
+/** Where a step leads; undefined when it cannot be taken now, or not by these sides. */
+export function floatStep({ state, passState }: Standing, action: FloatAction, sides: readonly FloatSide[]): FloatMove | undefined {
+  const { from, to = state, by, pass = null, needs } = floatSteps[action]
+  const side = sides.find((each) => by.includes(each))
+  if (side === undefined || !from.includes(state) || needs?.pass.includes(passState) === false) return undefined
+  const hasPass = passState === 'ACTIVE' || passState === 'SUSPENDED' || passState === 'EXPIRED'
+  return { side, state: stateAfter(action, state, to, hasPass), pass: hasPass ? pass : null }
+}
+
+/** The first pass lets somebody report in; a renewed one changes nothing. Whoever is found again without a pass is registered still. */
+function stateAfter(action: FloatAction, state: FloatState, to: FloatState, hasPass: boolean): FloatState {
+  if (action === 'ISSUE' && state === 'REGISTERED_OUT') return 'PASS_ISSUED'
+  return action === 'FIND' && !hasPass ? 'REGISTERED_OUT' : to
+}
+
+/** The steps these sides may take now, in the order of the table. */
+export const floatStepsOf = (standing: Standing, sides: readonly FloatSide[]): FloatAction[] =>
+  floatActions.filter((action) => floatStep(standing, action, sides) !== undefined)

@@ -1,0 +1,124 @@
+/**
+ * Kinds of gathering, and all that follows from a kind: who holds it, who is expected, how many must come, which rule asks for it, and what is commonly
+ * on its agenda. A new kind is one entry here, and the compiler asks for each part of it.
+ */
+import type { QuorumRule } from './quorum.ts'
+import type { Sentence } from '../rule.ts'
+
+interface Kind extends Sentence {
+  /** Branches, committees above branches, or both. */
+  heldBy: readonly ('BRANCH' | 'COMMITTEE')[]
+  /** Who is expected. `ANY`: whoever the gathering is for; it goes together with each of the others, and these not with one another. */
+  people: 'ALL' | 'COMMITTEE' | 'GROUP' | 'ANY'
+  /** The rule that says how many must come to a branch; null where none does, and it counts when somebody came. */
+  quorum: QuorumRule | null
+  /** The rule that asks a branch for it, and what it asks in a few words; null where none does. */
+  duty: { ruleId: string; activity: Sentence } | null
+  /** A beginning that the secretary changes. */
+  agenda: readonly Sentence[]
+}
+
+export const gatheringKinds = {
+  GENERAL_MEETING: {
+    zh: '支部党员大会',
+    en: 'General meeting',
+    heldBy: ['BRANCH'],
+    people: 'ALL',
+    quorum: 'MEET-GENERAL-Q',
+    duty: { ruleId: 'MEET-GENERAL', activity: { zh: '召开支部党员大会', en: 'general meeting' } },
+    agenda: [
+      { zh: '支委会报告本季度工作', en: 'The committee reports on the quarter' },
+      { zh: '讨论需要表决的事项', en: 'Matters to be voted on' },
+    ],
+  },
+  COMMITTEE_MEETING: {
+    zh: '委员会会议',
+    en: 'Committee meeting',
+    heldBy: ['BRANCH', 'COMMITTEE'],
+    people: 'COMMITTEE',
+    quorum: 'MEET-COMMITTEE-Q',
+    duty: { ruleId: 'MEET-COMMITTEE', activity: { zh: '召开支部委员会会议', en: 'committee meeting' } },
+    agenda: [
+      { zh: '研究本月重点工作', en: 'The work of the month' },
+      { zh: '商定党员大会和主题党日的议题', en: 'Agree on the agenda of the meetings of all' },
+    ],
+  },
+  GROUP_MEETING: {
+    zh: '党小组会',
+    en: 'Group meeting',
+    heldBy: ['BRANCH'],
+    people: 'GROUP',
+    quorum: null,
+    duty: { ruleId: 'MEET-GROUP', activity: { zh: '召开党小组会', en: 'group meeting' } },
+    agenda: [
+      { zh: '传达支部安排', en: 'Pass on what the branch has planned' },
+      { zh: '汇报思想和工作', en: 'Report on thoughts and work' },
+    ],
+  },
+  PARTY_LECTURE: {
+    zh: '党课',
+    en: 'Party lecture',
+    heldBy: ['BRANCH', 'COMMITTEE'],
+    people: 'ANY',
+    quorum: null,
+    duty: { ruleId: 'MEET-LECTURE', activity: { zh: '开展党课', en: 'party lecture' } },
+    agenda: [{ zh: '党课', en: 'Lecture' }],
+  },
+  THEME_DAY: {
+    zh: '主题党日',
+    en: 'Theme day',
+    heldBy: ['BRANCH'],
+    people: 'ALL',
+    quorum: null,
+    duty: { ruleId: 'MEET-THEME', activity: { zh: '开展主题党日', en: 'theme day' } },
+    agenda: [
+      { zh: '集中学习', en: 'Study together' },
+      { zh: '民主议事', en: 'Talk over the affairs of the branch' },
+      { zh: '志愿服务', en: 'Voluntary work' },
+    ],
+  },
+  ORG_LIFE_MEETING: {
+    zh: '组织生活会',
+    en: 'Organisational-life meeting',
+    heldBy: ['BRANCH'],
+    people: 'ANY',
+    quorum: null,
+    duty: { ruleId: 'LIFE-ORG-MEETING', activity: { zh: '召开组织生活会', en: 'organisational life meeting' } },
+    agenda: [
+      { zh: '通报上次整改情况', en: 'What became of the last list of corrections' },
+      { zh: '批评和自我批评', en: 'Criticism and self-criticism' },
+      { zh: '列出整改清单', en: 'List what is to be corrected' },
+    ],
+  },
+  DEMOCRATIC_REVIEW: {
+    zh: '民主评议党员',
+    en: 'Democratic review',
+    heldBy: ['BRANCH'],
+    people: 'ANY',
+    quorum: null,
+    duty: { ruleId: 'LIFE-REVIEW', activity: { zh: '开展民主评议党员', en: 'democratic review' } },
+    agenda: [
+      { zh: '个人自评、党员互评', en: 'Reviews by oneself and by each other' },
+      { zh: '民主测评', en: 'Ballot' },
+    ],
+  },
+  THEORY_STUDY: {
+    zh: '理论学习中心组学习',
+    en: 'Theory study',
+    heldBy: ['COMMITTEE'],
+    people: 'ANY',
+    quorum: null,
+    duty: null,
+    agenda: [{ zh: '集体学习研讨', en: 'Study and discuss together' }],
+  },
+} as const satisfies Record<string, Kind>
+
+export type GatheringKind = keyof typeof gatheringKinds
+
+/** What follows from a kind; nothing from one this version does not know. */
+export const kindOf = (kind: string): Kind | undefined => (gatheringKinds as Readonly<Record<string, Kind>>)[kind]
+
+export const kindNames = Object.keys(gatheringKinds) as GatheringKind[]
+
+/** Only some are expected: a gathering of its own, beside those for the whole branch. */
+export const isForSome = (kind: string): boolean => ['COMMITTEE', 'GROUP'].includes(kindOf(kind)?.people ?? '')

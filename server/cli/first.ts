@@ -1,0 +1,113 @@
+/**
+ * `npm run first -- --organisation 中共云南省委员会 --short 云南省委 --area 530000000000 --name 张三 --phone 13…`
+ * The command-line alternative to the wizard, and the only way on the intranet: it creates the key file, the areas, the top organisation and one
+ * security administrator. Run it again with the same organisation to add a second administrator, who approves the first one's grants.
+ */
+import { randomUUID } from 'node:crypto'
+import { parseArgs } from 'node:util'
+import { z } from 'zod'
+import { Phone } from '#contract/portal/identity'
+import { type Context, notify, type Services, sql, transact } from '#platform'
+import { dayOf } from '#rules'
+import { createTopOrganisation } from '#modules/administration/setup'
+import { withInstallation } from './install.ts'
+import { openYigongli } from '../open.ts'
+import { handOutPassword } from './password.ts'
+
+const Wanted = z.object({
+  organisation: z.string().min(2).max(80),
+  short: z.string().min(2).max(40),
+  area: z.string().regex(/^\d{12}$/, '--area 是 12 位区划代码 / has twelve digits'),
+  name: z.string().min(2).max(40),
+  phone: Phone,
+})
+type Wanted = z.output<typeof Wanted>
+
+function read(): Wanted {
+  const option = { type: 'string' } as const
+  const { values } = parseArgs({ options: { organisation: option, short: option, area: option, name: option, phone: option } })
+  const parsed = Wanted.safeParse(values)
+  if (parsed.success) return parsed.data
+  const usage = '用法 / Usage: npm run first -- --organisation 全称 --short 简称 --area 区划代码 --name 姓名 --phone 手机号'
+  throw new Error([...parsed.error.issues.map((issue) => `--${issue.path.join('.')}: ${issue.message}`), usage].join('\n'))
+}
+
+/** The organisation at the top, made when there is none yet. @throws Error when another one is at the top */
+async function top(ctx: Context, services: Services, { organisation, short, area }: Wanted): Promise<string> {
+  const there = await ctx.find(sql<{ id: string; nameFull: string }>`
+    select id, name_full from organisations.organisation where parent_id is null`)
+  if (there !== undefined) {
+    if (there.nameFull === organisation) return there.id
+    throw new Error(`最上级党组织已是${there.nameFull} / another organisation is at the top already`)
+  }
+  const wanted = { nameFull: organisation, shortName: short, kind: 'LOCAL_COMMITTEE', sector: 'GOV', areaCode: area } as const
+  return (await createTopOrganisation(ctx, services, wanted)).id
+}
+
+/** @returns how many security administrators there are now */
+async function prepare(ctx: Context, services: Services, wanted: Wanted): Promise<number> {
+  const nodeId = await top(ctx, services, wanted)
+  const accountId = await services.identity.ensureAccount(ctx, {
+    id: randomUUID(),
+    name: wanted.name,
+    phone: wanted.phone,
+    subjectId: null,
+  })
+  await services.identity.putPost(ctx, {
+    id: randomUUID(),
+    accountId,
+    role: 'SECURITY_ADMIN',
+    nodeId,
+    from: dayOf(ctx.now),
+    until: null,
+    grantedBy: null,
+  })
+  ctx.audit({ operation: 'identity.grantPost', county: wanted.area.slice(0, 6), subjectId: accountId, rows: 1 })
+  const guards = await ctx.query(sql<{ accountId: string; role: string }>`
+    select distinct account_id, role from platform.post
+    where role in ('SECURITY_ADMIN', 'AUDITOR') and node_id = ${nodeId} and (until_day is null or until_day >= platform.today())`)
+  // Whoever runs the machine can do this at any time, so those who guard it hear of it.
+  await notify(
+    ctx,
+    guards.map((guard) => ({
+      accountId: guard.accountId,
+      kind: 'identity.post',
+      title: { zh: `${wanted.name}成为${wanted.short}的安全管理员`, en: `${wanted.name} is a security administrator of ${wanted.short}` },
+      body: {
+        zh: '由运维人员在服务器上设立。如果您不知情，请马上核实。',
+        en: 'Set up on the server by whoever runs it. If you know nothing of it, find out now.',
+      },
+      because: { zh: '您守护这个平台的岗位和审计。', en: 'You guard the posts and the audit of this platform.' },
+      href: '/me',
+      once: `identity.first:${accountId}:${dayOf(ctx.now)}`,
+    })),
+  )
+  return new Set(guards.filter(({ role }) => role === 'SECURITY_ADMIN').map((guard) => guard.accountId)).size
+}
+
+try {
+  const wanted = read()
+  await withInstallation(async ({ config, url, pool, hasNewKeys }) => {
+    if (hasNewKeys) console.log(`已生成密钥文件，请单独备份 / key file created; back it up separately: ${config.keyFile}`)
+    const house = await openYigongli(config, url)
+    try {
+      const administrators = await transact(pool, (ctx) => prepare(ctx, house.services, wanted))
+      console.log(
+        `${wanted.name}是${wanted.short}的安全管理员，登录后可授予其他岗位 / is its security administrator and grants the other posts`,
+      )
+      if (config.zone === 'intranet') console.log(await handOutPassword(house, wanted.phone))
+      else if (config.smsUrl === undefined)
+        console.log(`未配置短信的，请生成登录密码 / without SMS, create a password: npm run password -- ${wanted.phone}`)
+      if (administrators < 2) {
+        console.log(
+          '支部以外的岗位须两个人办理：请用另一个人的 --name 和 --phone 再运行一次 / posts beyond a branch take two people: run this again with another --name and --phone',
+        )
+      }
+    } finally {
+      await house.close()
+    }
+  })
+} catch (error) {
+  console.error((error as Error).message)
+  process.exitCode = 1
+}

@@ -1,0 +1,64 @@
+/**
+ * `npm run password -- 13…` (with `ZONE=intranet` on the intranet): the operator gives a person a first password, or a new one. It is the way back
+ * without SMS when no two administrators can sign in to reset the account. It is audited, and the person, security administrators and auditors
+ * are notified.
+ */
+import { randomInt, randomUUID } from 'node:crypto'
+import { hashPassword, type House, readConfig, sql, tell, transact } from '#platform'
+import { openYigongli } from '../open.ts'
+import { useDatabase } from '../postgres.ts'
+
+/** Without those that are taken for one another on paper. */
+const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
+
+const fourLetters = () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')
+
+/** Gives the account of this number another password and signs its devices out. @returns what to print @throws Error when there is no such account */
+export async function handOutPassword({ jobsPool, services }: House, phone: string): Promise<string> {
+  const password = [fourLetters(), fourLetters(), fourLetters()].join('-')
+  const hashed = await hashPassword('operator', password)
+  return transact(jobsPool, async (ctx) => {
+    const { id } = (await services.identity.findAccount(ctx, phone)) ?? {}
+    if (id === undefined)
+      throw new Error(
+        '这个号码还没有账号：请先由安全管理员授予岗位 / this number has no account: a security administrator grants a post first',
+      )
+    const { name } = await ctx.get(
+      sql<{ name: string }>`update platform.account set password_hash = ${hashed} where id = ${id} returning name`,
+    )
+    await ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${id} and revoked_at is null`)
+    ctx.after(() => services.forget(id))
+    ctx.audit({ operation: 'identity.setPassword', county: '000000', subjectId: id, rows: 1 })
+    const guards = await ctx.query(sql<{ accountId: string }>`
+      select distinct account_id from platform.post
+      where role in ('SECURITY_ADMIN', 'AUDITOR') and (until_day is null or until_day >= platform.today())`)
+    await tell(ctx, [...new Set([id, ...guards.map(({ accountId }) => accountId)])], {
+      kind: 'identity.password',
+      title: { zh: '运维人员发出了一个登录密码', en: 'Whoever runs the server has handed out a password' },
+      body: {
+        zh: `发给${name}，请本人登录后马上更换。如果本人不知情，请马上核实。`,
+        en: `To ${name}, who replaces it on signing in. If they know nothing of it, find out now.`,
+      },
+      because: { zh: '这是您的账号，或您守护这个平台的岗位和审计。', en: 'It is your account, or you guard the posts and the audit.' },
+      href: '/me/password',
+      once: `identity.password:${randomUUID()}`,
+    })
+    return `${name}的登录密码，请当面交给本人，登录后更换 / hand it over in person, to be replaced on signing in: ${password}`
+  })
+}
+
+if (import.meta.main) {
+  try {
+    const config = readConfig(process.env)
+    const place = await useDatabase(config)
+    try {
+      const house = await openYigongli(config, place.url)
+      console.log(await handOutPassword(house, process.argv[2] ?? '').finally(() => house.close()))
+    } finally {
+      await place.stop()
+    }
+  } catch (error) {
+    console.error((error as Error).message)
+    process.exitCode = 1
+  }
+}

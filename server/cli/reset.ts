@@ -1,0 +1,28 @@
+/** `npm run reset`: forgets the demo, with its database, so that the next start begins anew. `-- --zones`: the demo of both networks. */
+import { existsSync } from 'node:fs'
+import { dataDirOf } from '#platform'
+import { productionMarker } from './install.ts'
+import { removeDatabase } from '../postgres.ts'
+import { foldersOfZones } from '../zones.ts'
+
+try {
+  for (const dataDir of process.argv[2] === '--zones' ? Object.values(foldersOfZones(process.env)) : [dataDirOf(process.env)]) {
+    const marker = productionMarker(dataDir)
+    if (existsSync(marker))
+      throw new Error(
+        `${dataDir} 里是正式数据，未删除。确需全部清空，请先手工删除 ${marker} / holds real data and was kept; to erase it all, delete ${marker} first`,
+      )
+    const removed = await removeDatabase(dataDir)
+    console.log(
+      removed
+        ? `已删除 ${dataDir}，下次 npm start 会重新建立演示数据 / removed; the next npm start makes the demo anew`
+        : `没有 ${dataDir}，无需删除 / nothing to forget`,
+    )
+  }
+  if (process.env['DATABASE_URL'] !== undefined) {
+    console.log('DATABASE_URL 指向的数据库没有改动 / the database named by DATABASE_URL was not touched')
+  }
+} catch (error) {
+  console.error((error as Error).message)
+  process.exitCode = 1
+}

@@ -1,0 +1,86 @@
+/** Using a code: it sets the first password of an account that nobody uses, and opens a member's account as an SMS code does. */
+import { randomUUID } from 'node:crypto'
+import { activate as operation } from '#contract/administration/activation'
+import type { ReturnsOf } from '#contract/operation'
+import * as accounts from '#modules/portal/identity'
+import { membersWithNumber } from '#modules/directory/members'
+import { type Call, type Context, DomainError, hashPassword, inNameOf, type Services, sql, tell, type Within } from '#platform'
+import { isInUse, isPrivileged, maxWrongTries } from './people.ts'
+
+interface Match {
+  personId: string
+  county: string
+  approved: boolean
+  issuedBy: string
+  issuedByName: string
+  /** Absent for a member who has no account yet. */
+  accountId: string | undefined
+  /** Tells apart members who share a number. */
+  idEnd: string | undefined
+}
+
+/** One answer for every cause, so that it tells nothing about the number. */
+const refusal = (keepsWrites: boolean) =>
+  new DomainError('SIGN_IN_REFUSED', {
+    keepsWrites,
+    sentence: {
+      zh: '手机号或激活码不正确，或激活码已使用、已失效。请核对后重试，或联系管理员。',
+      en: 'The number or code is wrong, or the code is used or no longer valid. Check them, or ask an administrator.',
+    },
+  })
+
+/** Locks and returns the code. A wrong one counts against every code of this number. @throws DomainError SIGN_IN_REFUSED */
+async function getMatch(ctx: Context, { identity, secrets }: Services, phone: string, code: string): Promise<Match> {
+  const { id: accountId } = (await identity.findAccount(ctx, phone)) ?? {}
+  const account = await ctx.find(sql<{ id: string; subjectId: string | null; inUse: boolean; privileged: boolean }>`
+    select id, subject_id, ${isInUse} as in_use, ${isPrivileged} as privileged from platform.account a where id = ${accountId ?? null} for update`)
+  const members = await membersWithNumber(ctx, secrets, phone)
+  const owners = account === undefined ? members.map(({ id }) => id) : account.inUse ? [] : [account.subjectId ?? account.id]
+  const found = await ctx.find(sql<Omit<Match, 'accountId' | 'idEnd'>>`
+    select person_id, county, approved, issued_by, issued_by_name from activation.code
+    where person_id = any(${owners}::uuid[]) and code_hash = any(${secrets.lookups('activation', `${phone} ${code}`)}::bytea[])
+      and expires_at > platform.now() and wrong_tries < ${maxWrongTries} and (approved or not ${account?.privileged ?? false}::boolean)
+    for update`)
+  if (found !== undefined) return { ...found, accountId, idEnd: members.find(({ id }) => id === found.personId)?.idEnd }
+  await ctx.query(sql`update activation.code set wrong_tries = wrong_tries + 1 where person_id = any(${owners}::uuid[])`)
+  throw refusal(true)
+}
+
+/** The guardians at the top learn of every administrator's account that a code opens, and of who had that code. */
+async function notifyGuardians(ctx: Context, name: string, { issuedBy, issuedByName }: Match): Promise<void> {
+  const guardians = await ctx.query(sql<{ accountId: string }>`
+    select distinct p.account_id from platform.post p join organisations.organisation o on o.id = p.node_id
+    where o.parent_id is null and p.role in ('ORG_DEPARTMENT', 'SECURITY_ADMIN', 'AUDITOR') and p.account_id <> ${issuedBy}
+      and (p.until_day is null or p.until_day >= platform.today())`)
+  await tell(ctx, guardians, {
+    kind: 'activation.used',
+    title: { zh: `管理员${name}的账号已激活`, en: `The account of administrator ${name} was activated` },
+    body: { zh: `激活码由${issuedByName}发放。请确认是本人激活。`, en: `${issuedByName} issued the code. Confirm that ${name} used it.` },
+    because: { zh: '管理员账号可以复核他人的操作。', en: 'An administrator can approve the requests of others.' },
+    href: '/me',
+    once: `activation.used:${randomUUID()}`,
+  })
+}
+
+/** @throws DomainError SIGN_IN_REFUSED, TOO_MANY_ATTEMPTS, BUSY */
+export async function activate(services: Services, call: Call<typeof operation>, within: Within): Promise<ReturnsOf<typeof operation>> {
+  const { phone, code, password, deviceId } = call.body
+  await within(async (ctx) => {
+    await services.proofs.countPassword(ctx, { phone, deviceId, network: call.network, isKnown: false })
+    await getMatch(ctx, services, phone, code)
+  })
+  const passwordHash = await hashPassword(call.network, password)
+  return within(async (ctx) => {
+    // Again: the code may have been used while the password was hashed.
+    const match = await getMatch(ctx, services, phone, code)
+    const id = match.accountId ?? (await accounts.openFor(ctx, services, phone, { idEnd: match.idEnd }))?.id
+    if (id === undefined) throw refusal(false)
+    await ctx.query(sql`delete from activation.code where person_id = ${match.personId}`)
+    const { name } = await ctx.get(
+      sql<{ name: string }>`update platform.account set password_hash = ${passwordHash} where id = ${id} returning name`,
+    )
+    ctx.audit({ operation: operation.id, county: match.county, subjectId: match.personId, rows: 1 }, inNameOf({ id, name }))
+    if (match.approved) await notifyGuardians(ctx, name, match)
+    return accounts.startSession(ctx, services, id, call)
+  })
+}

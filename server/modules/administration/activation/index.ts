@@ -1,0 +1,14 @@
+/** Activation codes 激活码: printed one-time codes for the first sign-in without SMS. */
+import type { Module } from '#platform'
+import { routes } from './routes.ts'
+import { seed } from './demo/seed.ts'
+
+export const activation: Module = {
+  name: 'activation',
+  tables: [
+    { table: 'activation.code', placement: 'local', open: 'keyed hashes; checked before anybody has signed in' },
+    { table: 'activation.reset', placement: 'local', open: 'ids and times only; read before anybody has signed in' },
+  ],
+  handlers: routes,
+  seed,
+}

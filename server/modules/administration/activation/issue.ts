@@ -1,0 +1,137 @@
+/** Issuing codes and resetting accounts. The issuer sees each code, so whatever could hand them an approver's account takes two people. */
+import { randomInt, randomUUID } from 'node:crypto'
+import { activationStates, issueActivationCodes, maxCodesAtOnce, resetAccount } from '#contract/administration/activation'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { roles } from '#contract/roles'
+import { cannot, type Context, DomainError, mustAgree, put, type Services, sql, tell } from '#platform'
+import { getPlace, listPeople, type Person, presentPerson } from './people.ts'
+
+type Request = BodyOf<typeof issueActivationCodes>
+
+const codeDigits = 12
+
+/** @throws DomainError NOT_FOUND; WRONG_STATE for the caller, or for a person with a post outside the caller's scope */
+async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]> {
+  const people = await listPeople(ctx, ctx.post.node, sql`id = any(${ids}::uuid[])`, maxCodesAtOnce)
+  if (people.length < new Set(ids).size) throw new DomainError('NOT_FOUND')
+  const { name } = people.find(({ inReach }) => !inReach) ?? {}
+  if (name === undefined) return people
+  throw cannot(
+    'WRONG_STATE',
+    `${name}是您本人，或在您的管理范围之外另有岗位，请由上级管理员办理。`,
+    `${name} is you, or also holds a post outside your scope. Ask a higher administrator.`,
+  )
+}
+
+/** People as the approver reads them: name, number, place and posts. */
+function describe(services: Services, people: readonly Person[]) {
+  const list = (language: 'zh' | 'en') =>
+    people.map((person) => {
+      const posts = person.roles.map((role) => roles[role][language]).join('/')
+      return `${person.name} (${presentPerson(services, person).phoneMasked}, ${person.placeName}, ${posts})`
+    })
+  return { zh: list('zh').join('、'), en: list('en').join('; ') }
+}
+
+const accountsOf = (people: readonly Person[]) => people.flatMap(({ accountId }) => accountId ?? [])
+
+/** @throws DomainError WRONG_STATE, AGREEMENT_NEEDED when an administrator is among them */
+async function checkChosen(ctx: Context, services: Services, people: readonly Person[], body: Request): Promise<void> {
+  const unfit = people.find(({ state }) => !['NOT_ISSUED', 'ISSUED', 'LAPSED'].includes(state))
+  if (unfit !== undefined) {
+    const { zh, en } = activationStates.words[unfit.state]
+    throw cannot(
+      'WRONG_STATE',
+      `${unfit.name}：${zh}，不能发放激活码。请取消勾选后重试。`,
+      `${unfit.name} cannot get a code (${en}). Leave them out.`,
+    )
+  }
+  const privileged = people.filter(({ needsApproval }) => needsApproval)
+  if (privileged.length === 0) return
+  const { zh, en } = describe(services, privileged)
+  await mustAgree(ctx, services, {
+    operation: issueActivationCodes,
+    needs: 'agree:post',
+    node: ctx.post.node,
+    about: {
+      zh: `为管理员${zh}发放激活码。持码人可以登录这些账号，请向本人核实。`,
+      en: `Issue activation codes for the administrators ${en}. The holder of a code can open the account, so check with them.`,
+    },
+    asked: { body },
+    concerns: accountsOf(privileged),
+    fetched: true,
+  })
+}
+
+/** Makes a code for each person and revokes their earlier one. Only hashes are stored. */
+export async function issueCodes(ctx: Context, services: Services, body: Request): Promise<ReturnsOf<typeof issueActivationCodes>> {
+  const { secrets } = services
+  const waiting = sql`state in ('NOT_ISSUED', 'LAPSED') and in_reach and not needs_approval`
+  const found =
+    body.personIds === undefined
+      ? await listPeople(ctx, await getPlace(ctx, services, body.placeId), waiting, maxCodesAtOnce + 1)
+      : await getPeople(ctx, body.personIds)
+  const people = found.slice(0, maxCodesAtOnce)
+  await checkChosen(ctx, services, people, body)
+  const expiresAt = new Date(ctx.now.getTime() + body.validDays * 86_400_000)
+  const issued = people.map((person) => ({ person, code: String(randomInt(10 ** codeDigits)).padStart(codeDigits, '0') }))
+  const rows = issued.map(({ person: { id, phoneSealed, needsApproval, county }, code }) => ({
+    personId: id,
+    codeHash: secrets.lookup('activation', `${phoneSealed && secrets.open(phoneSealed)} ${code}`),
+    expiresAt,
+    wrongTries: 0,
+    approved: needsApproval,
+    county,
+    issuedBy: ctx.account.id,
+    issuedByName: ctx.account.name,
+  }))
+  if (rows.length > 0) await ctx.query(put('activation.code', ['personId'], rows))
+  for (const { id, county } of people) ctx.audit({ operation: issueActivationCodes.id, county, subjectId: id, rows: 1 })
+  const slips = issued.map(({ person, code }) => {
+    const { name, phoneMasked, placeName } = presentPerson(services, person)
+    return { name, phoneMasked, placeName, code }
+  })
+  return { slips, expiresAt: expiresAt.toISOString(), hasMore: found.length > people.length }
+}
+
+/**
+ * Removes the password and signs every device out, so that the account is no longer in use and can get a code.
+ * @throws DomainError AGREEMENT_NEEDED until a second person has approved; WRONG_STATE, NOT_FOUND
+ */
+export async function reset(ctx: Context, services: Services, personId: string, body: BodyOf<typeof resetAccount>): Promise<void> {
+  const people = await getPeople(ctx, [personId])
+  const [person] = people
+  if (person?.state !== 'IN_USE' || person.accountId === null)
+    throw cannot('WRONG_STATE', '该账号尚未开通，可直接发放激活码。', 'This account is not in use; issue a code for it.')
+  const { accountId, county } = person
+  const { zh, en } = describe(services, people)
+  await mustAgree(ctx, services, {
+    operation: resetAccount,
+    needs: 'agree:post',
+    node: ctx.post.node,
+    about: {
+      zh: `重置${zh}的账号：清除密码并退出所有设备，之后可发放激活码。请向本人核实。原因：${body.reason}`,
+      en: `Reset the account of ${en}: remove the password and sign all devices out, so that it can get a code. Check with them. Reason: ${body.reason}`,
+    },
+    asked: { params: { personId }, body },
+    concerns: [accountId],
+  })
+  await services.identity.shutOut(ctx, accountId)
+  await ctx.query(sql`
+    insert into activation.reset (account_id, at) values (${accountId}, platform.now()) on conflict (account_id) do update set at = excluded.at`)
+  // A slip from before the account was in use must not come back to life.
+  await ctx.query(sql`delete from activation.code where person_id in (${personId}, ${accountId})`)
+  ctx.audit({ operation: resetAccount.id, county, subjectId: personId, rows: 1 })
+  ctx.after(() => services.forget(accountId))
+  await tell(ctx, [accountId], {
+    kind: 'activation.reset',
+    title: { zh: '您的账号已重置', en: 'Your account was reset' },
+    body: {
+      zh: `由${ctx.account.name}办理。如非本人申请，请立即联系上级党组织。`,
+      en: `${ctx.account.name} did this. If you did not ask for it, contact your superior organisation now.`,
+    },
+    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    href: '/me',
+    once: `activation.reset:${randomUUID()}`,
+  })
+}

@@ -1,0 +1,88 @@
+/** Who can get an activation code: members without an account, and holders of posts, each with the state of their account. */
+import type { z } from 'zod'
+import type { ActivationPerson } from '#contract/administration/activation'
+import { apart, holds, isAgency, ofMembership, type Role } from '#contract/roles'
+import { type Context, DomainError, isOneOf, type Node, type RawBuilder, Scope, type Services, sql } from '#platform'
+import { maskPhone } from '#rules'
+
+/** After so many wrong tries a code is void. */
+export const maxWrongTries = 10
+
+/** Roles that can be the second person for an issuer's own requests, or that guard the platform. */
+const privilegedRoles: readonly Role[] = ['ORG_DEPARTMENT', 'COMMITTEE_ADMIN', 'EXCHANGE_OFFICER', ...apart]
+
+/** SQL: post `p` is held today or begins later. */
+const isCurrent = sql`(p.until_day is null or p.until_day >= platform.today())`
+
+/** SQL: does account `a` hold a privileged role? */
+export const isPrivileged = sql<boolean>`exists (
+  select from platform.post p where p.account_id = a.id and p.role = any(${privilegedRoles}::text[]) and ${isCurrent})`
+
+/** SQL: account `a` has a password, or somebody has signed in to it since its last reset. */
+export const isInUse = sql<boolean>`(a.password_hash is not null or exists (
+  select from platform.session s
+  where s.account_id = a.id and s.created_at > coalesce((select at from activation.reset r where r.account_id = a.id), '-infinity')))`
+
+export type Person = Omit<z.output<typeof ActivationPerson>, 'phoneMasked'> & {
+  accountId: string | null
+  phoneSealed: Buffer | null
+  county: string
+  /** Of their place; lists are sorted by it. */
+  path: string
+}
+
+/** Posts at agencies are managed by security administrators and by the top organisation. */
+export const seesAgencies = ({ post }: Context): boolean => post.role === 'SECURITY_ADMIN' || post.node.parentId === null
+
+/** @param placeId default: the caller's organisation @throws DomainError NOT_FOUND outside the caller's reach */
+export async function getPlace(ctx: Context, { hierarchy }: Services, placeId: string | undefined): Promise<Node> {
+  const place = placeId === undefined ? ctx.post.node : await hierarchy.find(ctx, placeId)
+  if (place === undefined || !ctx.scope.contains(place.path) || (isAgency(place) && !seesAgencies(ctx))) throw new DomainError('NOT_FOUND')
+  return place
+}
+
+/**
+ * People at a place and below it, by place and id. A security administrator, who may not read the roster, gets holders of offices only.
+ * @param where a condition on the columns of `Person`
+ */
+export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>, limit: number): Promise<Person[]> {
+  const readsMembers = holds(ctx.post.role, 'read:member')
+  const within = new Scope(place.path)
+  return ctx.query(sql<Person>`
+    with place as (
+      select id, path, county, short_name as name from organisations.organisation where ${ctx.scope.covers(sql`path`)}
+      union all
+      select id, path, county, name from agencies.agency where ${seesAgencies(ctx)} and ${ctx.scope.covers(sql`path`)}),
+    holder as (
+      select p.account_id, min(place.path) as path, coalesce(array_agg(distinct p.role), '{}') as roles
+      from platform.post p join place on place.id = p.node_id
+      where ${isCurrent} and ${within.covers(sql`place.path`)} and (${readsMembers} or p.role <> all(${ofMembership}::text[]))
+      group by p.account_id),
+    candidate as (
+      select coalesce(a.subject_id, a.id) as id, a.id as account_id, a.name, a.phone_sealed, holder.path, holder.roles,
+        case when ${isInUse} then 'IN_USE' end as blocked, ${isPrivileged} as needs_approval,
+        not ${isOneOf({ accounts: [ctx.account.id] })} and not exists (
+          select from platform.post p
+          where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place)) as in_reach
+      from holder join platform.account a on a.id = holder.account_id where a.closed_at is null
+      union all
+      select m.id, null, m.name, m.phone_sealed, m.path, '{MEMBER}',
+        case when m.phone_hash is null then 'NO_PHONE'
+          when exists (select from platform.account a where a.phone_hash = m.phone_hash) then 'PHONE_TAKEN' end, false, true
+      from members.member m
+      where ${readsMembers} and ${within.covers(sql`m.path`)} and m.membership = 'NORMAL' and m.stage in ('FULL', 'PROBATIONARY')
+        and not exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null)),
+    person as (
+      select c.id, c.account_id, c.name, c.phone_sealed, c.path, c.roles, c.needs_approval, c.in_reach, place.name as place_name, place.county,
+        coalesce(k.issued_by_name, '') as issued_by_name, k.expires_at,
+        coalesce(c.blocked, case when k.person_id is null then 'NOT_ISSUED'
+          when k.expires_at > platform.now() and k.wrong_tries < ${maxWrongTries} and (k.approved or not c.needs_approval) then 'ISSUED'
+          else 'LAPSED' end) as state
+      from candidate c join place on place.path = c.path left join activation.code k on k.person_id = c.id)
+    select * from person where ${where} order by path, id limit ${limit}`)
+}
+
+export function presentPerson({ secrets }: Services, person: Person): z.output<typeof ActivationPerson> {
+  const { accountId: _accountId, county: _county, path: _path, phoneSealed, ...shown } = person
+  return { ...shown, phoneMasked: phoneSealed === null ? '' : maskPhone(secrets.open(phoneSealed)) }
+}

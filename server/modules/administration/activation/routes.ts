@@ -1,0 +1,56 @@
+import { searchAgencies } from '#modules/directory/agencies'
+import * as contract from '#contract/administration/activation'
+import type { BodyOf, QueryOf } from '#contract/operation'
+import { searchOrganisations } from '#modules/directory/organisations'
+import {
+  type Context,
+  done,
+  handle,
+  type Handled,
+  handleInSteps,
+  handleReading,
+  isId,
+  listAgreed,
+  pageBy,
+  type Services,
+  sql,
+  wrongCursor,
+} from '#platform'
+import { activate } from './activate.ts'
+import { issueCodes, reset } from './issue.ts'
+import { getPlace, listPeople, presentPerson, seesAgencies } from './people.ts'
+
+const placesShown = 15
+
+function after(cursor: string | undefined) {
+  if (cursor === undefined) return sql`true`
+  const [path = '', id] = cursor.split('~')
+  if (!/^[\da-z/]+$/.test(path) || !isId(id)) throw wrongCursor()
+  return sql`(path, id) > (${path}, ${id}::uuid)`
+}
+
+async function list(ctx: Context, services: Services, { placeId, q, state, cursor, limit }: QueryOf<typeof contract.listActivationPeople>) {
+  const where = sql`${after(cursor)} and position(${q} in name) > 0 and ${state === undefined ? sql`true` : sql`state = ${state}`}`
+  const people = await listPeople(ctx, await getPlace(ctx, services, placeId), where, limit + 1)
+  const { items, next } = pageBy(people, limit, ({ path, id }) => `${path}~${id}`)
+  const approved = (await listAgreed(ctx, contract.issueActivationCodes.id)).map(({ id, about, askedSealed }) => {
+    const { body } = JSON.parse(services.secrets.open(askedSealed)) as { body: BodyOf<typeof contract.issueActivationCodes> }
+    return { id, about, personIds: body.personIds ?? [], validDays: body.validDays }
+  })
+  return { items: items.map((person) => presentPerson(services, person)), next, approved }
+}
+
+export const routes = (services: Services): Handled[] => [
+  handleReading(contract.listActivationPeople, services, (ctx, { query }) => list(ctx, services, query)),
+  handle(contract.listActivationPlaces, async (ctx, { query: { q } }) => {
+    const organisations = q === '' ? [ctx.post.node] : (await searchOrganisations(ctx, ctx.scope, { q, limit: placesShown })).items
+    const agencies = seesAgencies(ctx) ? await searchAgencies(ctx, ctx.scope, q, placesShown) : []
+    return { items: [...organisations, ...agencies].map(({ id, name }) => ({ id, name })) }
+  }),
+  // With chosen people the place is irrelevant; leaving it out makes an approved request repeatable from the list.
+  handle(contract.issueActivationCodes, (ctx, { body: { personIds, placeId, validDays } }) =>
+    issueCodes(ctx, services, personIds === undefined ? { placeId, validDays } : { personIds, validDays }),
+  ),
+  handle(contract.resetAccount, (ctx, { params, body }) => done(reset(ctx, services, params.personId, body))),
+  handleInSteps(contract.activate, (call, within) => activate(services, call, within)),
+]

@@ -1,0 +1,92 @@
+/** What a kind of import defines. Reading files, column mapping, storage of rows, progress and undo are shared by all kinds. */
+import type { RowProblem } from '#contract/administration/imports'
+import type { Words } from '#contract/vocabulary'
+import type { Context, Node, Services } from '#platform'
+
+/** One column of the template. */
+export interface ImportField {
+  /** The name of the field in the API. */
+  key: string
+  heading: Words
+  /** Other headings that offices use for this column. Spaces, line breaks, `*` and full-width forms are ignored. */
+  synonyms?: readonly string[]
+  /** A file without this column cannot be imported. */
+  required?: boolean
+  /** Shown in the template and beside the column mapping. */
+  hint?: Words
+  /** What new records get when a sheet lacks this column. It is said once for the file, so that it does not bury the rows' own warnings. */
+  whenAbsent?: Words
+  /** The accepted values, for the template's drop-down list and for corrections. */
+  options?: readonly string[]
+  /** Identity and mobile numbers, which are masked in the stored result once the import has run. */
+  sensitive?: boolean
+}
+
+/** A data row after column mapping. */
+export interface SourceRow {
+  sheet: string
+  /** Row number as the spreadsheet program shows it, from 1. */
+  line: number
+  /** Trimmed text by field key. A field without a column is absent, an empty cell is ''. A date cell is YYYY-MM-DD. */
+  cells: Readonly<Record<string, string>>
+}
+
+export interface ParsedRow<Value> {
+  /** Undefined when a problem is an error. */
+  value: Value | undefined
+  /** The values as they will be stored, as Chinese display text by field key. */
+  display: Record<string, string>
+  problems: RowProblem[]
+}
+
+/** The part of a kind that needs no database; `npm run import:check` uses only this. */
+export interface ImportFormat<Value> {
+  fields: readonly ImportField[]
+  /** @param today YYYY-MM-DD in Asia/Shanghai */
+  parse(row: SourceRow, today: string): ParsedRow<Value>
+  /** The natural key of a record. A later row with the same key fails as a duplicate. */
+  keyOf(value: Value): string
+  /** The remedy for a duplicate, where the key is not obvious. */
+  duplicateHint?: Words
+}
+
+/** One import of one file. `ctx` acts as the person who imports, in the post they uploaded it in. */
+export interface ImportRun {
+  id: string
+  fileName: string
+  /** The organisation or agency that the file is imported into. Rows may name it and those below it. */
+  node: Node
+  /** For the kind `registers`, the key of the register; otherwise null. */
+  variant: string | null
+  services: Services
+}
+
+export interface RowResult<Undo> {
+  outcome: 'added' | 'changed' | 'unchanged' | 'failed'
+  /** Findings that need the database; a failed row has at least one error. */
+  problems: RowProblem[]
+  /** Display text that needs the database, such as the full name of the branch that was found. Merged over the parsed text. */
+  display?: Record<string, string>
+  /** JSON that `undo` needs to take this row back. Stored encrypted. */
+  undo?: Undo
+}
+
+/** Each method gets one batch in one transaction, and answers with one result per value, in the same order. */
+export interface ImportDefinition<Value = unknown, Undo = unknown> {
+  /** @throws DomainError INVALID for an unknown variant */
+  format(variant: string | null): ImportFormat<Value>
+  /** Rows per batch; 500 by default. `Infinity` gives the whole file at once, for rows that refer to each other. */
+  batchSize?: number
+  /** Rows that one file may have; by default the limit of the reader. */
+  maxRows?: number
+  /** Checks beyond `importPermissions`. Called before every step. @throws DomainError */
+  authorize?(ctx: Context, run: Pick<ImportRun, 'node' | 'variant'>): void | Promise<void>
+  /** Says what `apply` would do, and writes nothing. */
+  preview(ctx: Context, run: ImportRun, values: readonly Value[]): Promise<RowResult<never>[]>
+  /** Writes the rows that can be written. Rows that are already stored are `unchanged`. */
+  apply(ctx: Context, run: ImportRun, values: readonly Value[]): Promise<RowResult<Undo>[]>
+  /** Called once after the last batch of `apply`. @returns what the user must know or do next, with its console address */
+  finish?(ctx: Context, run: ImportRun): Promise<{ message: Words; href?: string } | undefined>
+  /** Takes rows back, the last batch first. @returns per row null, or why it must stay (it was used or changed since) */
+  undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promise<(Words | null)[]>
+}

@@ -1,0 +1,40 @@
+/** The demo: 金平县委组织部 has imported the meeting rooms of its county town, through the same steps as a user. */
+import { demoId, findNode } from '#modules/directory/organisations'
+import { type Context, inNameOf, type Services, sql, type Within } from '#platform'
+import { commit, dismiss } from '../actions.ts'
+import { runImport } from '../jobs.ts'
+import { putMapping } from '../mapping.ts'
+import { openOwnImport } from '../records.ts'
+import { upload } from '../upload.ts'
+
+const file = `金平县党群活动场所统计表
+序号,名称,地点,座位,设备
+1,县党群服务中心多功能厅,县城河东南路12号一楼,120,投影或大屏、音响
+2,县党群服务中心远程教室,县城河东南路12号二楼,40,视频会议
+3,县图书馆党员学习室,县图书馆三楼,24,
+4,县融媒体中心演播厅,县城文化路8号,约五十人,音响
+`
+
+export async function seed(ctx: Context, services: Services): Promise<void> {
+  const node = await findNode(ctx, demoId('committee', '532530000000'))
+  if (node === undefined) throw new Error('the demo has no county committee of 金平')
+  const { postId, ...account } = await ctx.get(sql<{ id: string; name: string; postId: string }>`
+    select a.id, a.name, p.id as post_id from platform.post p join platform.account a on a.id = p.account_id
+    where p.node_id = ${node.id} and p.role = 'ORG_DEPARTMENT' order by p.id limit 1`)
+  const posts = await services.identity.posts(ctx, account.id)
+  const caller = inNameOf(
+    { ...account, posts },
+    posts.find((post) => post.id === postId),
+  )
+  const within: Within = (work) => ctx.as(caller, work)
+  const id = demoId('import', 'rooms')
+
+  await upload(within, services, { id, node, kind: 'registers', variant: 'rooms', fileName: '党群活动场所统计表.csv' }, Buffer.from(file))
+  const proposed = await within((part) => openOwnImport(part, services, id))
+  const sheets = proposed.sheets.map(({ used, columns }) => ({ used, fields: columns.map(({ field }) => field) }))
+  const { version } = await putMapping(within, services, id, { sheets, acknowledgeUnused: true })
+  await runImport(within, services, id)
+  await within((part) => commit(part, services, id, version))
+  await runImport(within, services, id)
+  await within((part) => dismiss(part, id))
+}

@@ -1,0 +1,243 @@
+/** The kind `agencies`: one row per agency. A row renames or completes the agency that it means, and otherwise adds a department. */
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import {
+  type AgencyDetails,
+  agencyId,
+  type AgencyRecord,
+  assignMatter,
+  closeUnusedAgency,
+  findMattersProblem,
+  listAgencyRecords,
+  lockAgencies,
+  syncRegister,
+  writeAgency,
+} from '#modules/directory/agencies'
+import { matters } from '#contract/directory/agencies'
+import type { RowProblem } from '#contract/administration/imports'
+import type { Words } from '#contract/vocabulary'
+import { assertTopOrganisation } from '#modules/directory/organisations'
+import { type Context, sql } from '#platform'
+import type { ImportDefinition, ImportField, ImportFormat, RowResult } from '../definition.ts'
+import { compact, isBlank, matchOption, parseLandline, parseMobile, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import { type AgencyLookup, guessMatter, loadAgencyLookup } from './agenciesLookup.ts'
+
+/** Empty cells keep what is stored. */
+interface AgencyRow extends AgencyDetails {
+  area: string
+  formerName: string
+}
+
+type Contact = Omit<AgencyDetails, 'matters'>
+
+interface Undo {
+  id: string
+  /** Null for an agency that was added. */
+  before: Contact | null
+  after: Contact
+  /** The matters that it took over, each with the agency that had it. */
+  taken: { matter: string; from: string | null }[]
+}
+
+export const areaField: ImportField = {
+  key: 'area',
+  heading: { zh: '所在地区', en: 'Area' },
+  synonyms: ['地区', '行政区划', '区划代码', '行政区划代码', '所属地区', '所属乡镇', '所在乡镇', '乡镇', '乡镇（街道）', '所属区划'],
+  hint: {
+    zh: '县、乡镇或村的名称，或区划代码；机构名称中已写明的可不填',
+    en: 'Name or code of the area; not needed when the agency’s name has it',
+  },
+}
+
+const matterNames = (keys: AgencyDetails['matters']) => keys.map((key) => matters.words[key].zh).join('；')
+
+const format: ImportFormat<AgencyRow> = {
+  fields: [
+    {
+      key: 'name',
+      heading: { zh: '机构名称', en: 'Name' },
+      synonyms: ['名称', '单位名称', '部门名称', '站点名称', '单位', '机构'],
+      required: true,
+    },
+    areaField,
+    {
+      key: 'formerName',
+      heading: { zh: '原名称', en: 'Former name' },
+      synonyms: ['原机构名称', '曾用名', '平台中的名称'],
+      hint: { zh: '更名且无法自动对应时，填平台中现在的名称', en: 'For a renaming that is not recognised, the name on the platform now' },
+    },
+    {
+      key: 'matters',
+      heading: { zh: '承办领域', en: 'Matters' },
+      synonyms: ['主管领域', '业务领域'],
+      hint: { zh: '要交给该机构的领域，如：民政；残联', en: 'Matters that it takes over, such as 民政；残联' },
+    },
+    { key: 'address', heading: { zh: '办公地址', en: 'Address' }, synonyms: ['地址', '办理地点', '办公地点', '详细地址'] },
+    { key: 'phone', heading: { zh: '办公电话', en: 'Telephone' }, synonyms: ['电话', '联系电话', '咨询电话', '联系方式'] },
+    { key: 'hours', heading: { zh: '办公时间', en: 'Opening hours' }, synonyms: ['工作时间', '办理时间', '服务时间', '开放时间'] },
+  ],
+  parse({ cells }) {
+    const problems: RowProblem[] = []
+    const read = (key: string, longest: number) => {
+      const text = isBlank(cells[key] ?? '') ? '' : (cells[key] ?? '').replaceAll(/\s+/g, ' ')
+      if (text.length > longest) problems.push(rowError(key, `不能超过${longest}个字，请精简。`, `Shorten it to ${longest} characters.`))
+      return text
+    }
+    const name = read('name', 60).replaceAll(' ', '')
+    if (name === '') problems.push(rowError('name', '请填写机构名称。', 'Enter the name of the agency.'))
+    const typed = read('phone', 60)
+    const phone = (parseMobile(typed) ?? parseLandline(typed) ?? compact(typed)).replace('转', '-')
+    if (!/^(|\d[\d-]{1,18}\d)$/.test(phone))
+      problems.push(
+        rowError('phone', `“${typed}”不是一个电话号码。请只填一个，如 0873-5221234。`, 'Enter one number, such as 0873-5221234.'),
+      )
+    const found = read('matters', 500)
+      .split(/[;；,，]/)
+      .flatMap((part) => (matchOption(part, matters) === undefined ? part.split(/[、 ]/) : [part]))
+      .filter((part) => part !== '')
+      .flatMap((part) => {
+        const matter = matchOption(part, matters) ?? guessMatter(part)
+        if (matter === undefined)
+          problems.push(
+            rowError(
+              'matters',
+              `无法识别“${part}”。请填写民政、人社、医保等领域，或留空。`,
+              `“${part}” is no matter. Enter one such as 民政, or none.`,
+            ),
+          )
+        return matter ?? []
+      })
+    const texts = {
+      name,
+      phone,
+      area: compact(read('area', 100)),
+      formerName: read('formerName', 60),
+      address: read('address', 200),
+      hours: read('hours', 200),
+    }
+    const value = { ...texts, matters: [...new Set(found)] }
+    return { value: problems.length > 0 ? undefined : value, display: { ...texts, matters: matterNames(value.matters) }, problems }
+  },
+  keyOf: ({ area, name }) => `${area} ${name}`,
+}
+
+const contactOf = ({ name, address, phone, hours }: Contact): Contact => ({ name, address, phone, hours })
+const failed = (field: string, { zh, en }: Words): Plan => ({ result: { outcome: 'failed', problems: [rowError(field, zh, en)] } })
+
+interface Plan {
+  result: RowResult<never>
+  write?: { areaCode: string; before: AgencyRecord | undefined; contact: Contact; taken: AgencyDetails['matters'] }
+}
+
+/** Rows that name an agency exactly claim it first, so that a similar name in another row adds a department and renames nothing. */
+function planRows(lookup: AgencyLookup, rows: readonly AgencyRow[]): Plan[] {
+  const located = rows.map((row) => {
+    const area = lookup.findArea(row.formerName || row.name, row.area)
+    const named = typeof area === 'string' ? (lookup.findByName(area, row.name) ?? lookup.findByName(area, row.formerName)) : undefined
+    return { row, area, named }
+  })
+  const claimed = new Set(located.map(({ named }) => named?.id))
+  const seen = new Set<string>()
+  return located.map(({ row, area, named }): Plan => {
+    if (typeof area !== 'string') return failed('area', area)
+    if (named === undefined && row.formerName !== '')
+      return failed('formerName', {
+        zh: `找不到“${row.formerName}”。请核对原名称，或留空。`,
+        en: `“${row.formerName}” was not found. Check it, or leave it empty.`,
+      })
+    const similar = lookup.findByRole(area, row.name)
+    const before = named ?? (claimed.has(similar?.id) ? undefined : similar)
+    const keys = [`${area} ${row.name}`, ...(before === undefined ? [] : [before.id])]
+    if (keys.some((key) => seen.has(key)))
+      return failed('name', { zh: '与前面的一行是同一个机构，请合并为一行。', en: 'An earlier row means the same agency. Merge the two.' })
+    if (before === undefined && lookup.get(agencyId(area)) === undefined)
+      return failed('area', {
+        zh: '该地区的机构已撤销，请改填接办地区。',
+        en: 'The office of this area is closed. Enter its successor’s area.',
+      })
+    const had = before?.matters ?? []
+    const taken = row.matters.filter((matter) => !had.includes(matter))
+    const refusal = findMattersProblem(had, [...had, ...taken])
+    if (refusal !== undefined) return failed('matters', refusal)
+    for (const key of keys) seen.add(key)
+    claimed.add(before?.id)
+    const keep = (key: keyof Contact) => row[key] || (before?.[key] ?? '')
+    const contact = { name: row.name, address: keep('address'), phone: keep('phone'), hours: keep('hours') }
+    const display = { ...contact, area: lookup.areaName(area), matters: matterNames([...had, ...taken]) }
+    if (before !== undefined && taken.length === 0 && isDeepStrictEqual(contact, contactOf(before)))
+      return { result: { outcome: 'unchanged', problems: [], display } }
+    const problems =
+      before === undefined || before.name === row.name
+        ? []
+        : [rowWarning('name', `“${before.name}”将更名为“${row.name}”。`, `“${before.name}” is renamed to “${row.name}”.`)]
+    return {
+      result: { outcome: before === undefined ? 'added' : 'changed', problems, display },
+      write: { areaCode: area, before, contact, taken },
+    }
+  })
+}
+
+const findAgency = async (ctx: Context, id: string) => (await listAgencyRecords(ctx, sql`g.id = ${id}`))[0]
+
+async function applyPlan(ctx: Context, { areaCode, before, contact, taken }: NonNullable<Plan['write']>): Promise<Undo> {
+  const id = before?.id ?? randomUUID()
+  // An earlier row may have taken one of its matters.
+  const current = before && (await findAgency(ctx, id))
+  const holders = await ctx.query(sql<Undo['taken'][number]>`
+    select m.matter, c.agency_id as "from" from unnest(${taken}::text[]) m(matter)
+    left join agencies.charge c on c.area_code = ${areaCode} and c.matter = m.matter`)
+  await writeAgency(ctx, { ...contact, id, areaCode, matters: [...(current?.matters ?? []), ...taken] }, current)
+  return { id, before: before === undefined ? null : contactOf(before), after: contact, taken: holders }
+}
+
+async function undoRow(ctx: Context, { id, before, after, taken }: Undo): Promise<Words | null> {
+  const current = await findAgency(ctx, id)
+  if (current === undefined || current.isClosed || !isDeepStrictEqual(contactOf(current), after))
+    return { zh: '该机构在导入后已被修改或撤销，未恢复。', en: 'The agency was changed or closed after the import.' }
+  const given = current.matters.filter((matter) => !taken.some((each) => each.matter === matter))
+  if (before !== null) await writeAgency(ctx, { ...current, ...before }, current)
+  else if (given.length > 0 || !(await closeUnusedAgency(ctx, id)))
+    return { zh: '该机构已配备人员或承接了其他职责，未撤销。', en: 'The agency has been given staff or further matters.' }
+  for (const { matter, from } of taken) {
+    const holder = from === null ? undefined : await findAgency(ctx, from)
+    if (current.matters.some((held) => held === matter))
+      await assignMatter(
+        ctx,
+        current.areaCode,
+        matter,
+        holder?.isClosed === false ? holder.id : matter === 'ANY' ? agencyId(current.areaCode) : null,
+      )
+  }
+  return null
+}
+
+export const agenciesImport: ImportDefinition<AgencyRow, Undo> = {
+  format: () => format,
+  batchSize: Infinity,
+  maxRows: 5000,
+  authorize: (_ctx, { node }) => assertTopOrganisation(node),
+  preview: async (ctx, _run, rows) => planRows(await loadAgencyLookup(ctx), rows).map(({ result }) => result),
+  async apply(ctx, { services }, rows) {
+    await lockAgencies(ctx)
+    const results: RowResult<Undo>[] = []
+    for (const { result, write } of planRows(await loadAgencyLookup(ctx), rows))
+      results.push(write === undefined ? result : { ...result, undo: await applyPlan(ctx, write) })
+    await syncRegister(
+      ctx,
+      results.flatMap(({ undo }) => undo?.id ?? []),
+    )
+    ctx.after(() => services.forget())
+    return results
+  },
+  async undo(ctx, { services }, rows) {
+    await lockAgencies(ctx)
+    const reasons: (Words | null)[] = []
+    for (const row of rows.toReversed()) reasons.unshift(await undoRow(ctx, row))
+    await syncRegister(
+      ctx,
+      rows.map(({ id }) => id),
+    )
+    ctx.after(() => services.forget())
+    return reasons
+  },
+}

@@ -1,0 +1,22 @@
+/** The definition of each kind of import. */
+import type { ImportKind } from '#contract/administration/imports'
+import type { ImportDefinition } from '../definition.ts'
+import { agenciesImport } from './agencies.ts'
+import { itemsImport } from './items.ts'
+import { organisationsImport } from './organisations.ts'
+import { pastCasesImport } from './pastCases.ts'
+import { postsImport } from './posts.ts'
+import { registersImport } from './registers.ts'
+import { rosterImport } from './roster.ts'
+import { staffImport } from './staff.ts'
+
+export const definitions: Readonly<Record<ImportKind, ImportDefinition>> = {
+  organisations: organisationsImport,
+  roster: rosterImport,
+  posts: postsImport,
+  agencies: agenciesImport,
+  staff: staffImport,
+  items: itemsImport,
+  registers: registersImport,
+  'past-cases': pastCasesImport,
+}

@@ -1,0 +1,256 @@
+/** The columns of a 政务服务事项清单 as counties publish it: one row per item. */
+import { matters } from '#contract/directory/agencies'
+import type { RowProblem } from '#contract/administration/imports'
+import { isCatchAll } from '#procedures/definitions'
+import { categories, type Item, type ItemChanges, itemLevels, itemTypes, limitInWords } from '#procedures/services'
+import type { ImportField, ImportFormat } from '../definition.ts'
+import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
+import { guessMatter } from './agenciesLookup.ts'
+
+/** What a row says; an empty cell says nothing. */
+export type ItemListRow = ItemChanges & { department: string }
+
+const field = (key: string, zh: string, en: string, synonyms: string[], more: Partial<ImportField> = {}): ImportField => ({
+  key,
+  heading: { zh, en },
+  synonyms,
+  ...more,
+})
+
+const fields = [
+  field('name', '事项名称', 'Name', ['名称', '政务服务事项名称', '服务事项', '办理项名称', '业务办理项', '子项名称', '事项'], {
+    required: true,
+  }),
+  field('basicCode', '事项编码', 'Code', ['基本编码', '实施编码', '事项代码', '编码']),
+  field('type', '事项类型', 'Type', ['事项类别', '权力类型', '类型', '类别'], {
+    options: itemTypes.map((type) => itemTypes.words[type].zh),
+    hint: { zh: '新增事项不填时为公共服务', en: 'A new item is a public service unless told' },
+  }),
+  field('category', '主题分类', 'Category', ['分类', '服务主题', '主题']),
+  field('department', '实施部门', 'Department', [
+    '实施主体',
+    '实施机关',
+    '实施机构',
+    '主管部门',
+    '办理部门',
+    '责任部门',
+    '责任单位',
+    '部门',
+  ]),
+  field('level', '行使层级', 'Level', ['办理层级', '实施层级', '层级'], {
+    options: itemLevels.map((level) => itemLevels.words[level].zh),
+    hint: { zh: '新增事项不填时按实施部门判断，默认县级', en: 'For a new item it follows the department, by default the county' },
+  }),
+  field('statutory', '法定时限', 'Statutory limit', ['法定办结时限', '法定期限', '法定时限（工作日）'], {
+    hint: {
+      zh: '如：20个工作日、30日；新增事项不填时为20个工作日',
+      en: 'Such as 20个工作日 or 30日; 20 working days for a new item unless told',
+    },
+  }),
+  field('promised', '承诺时限', 'Promised limit', ['承诺办结时限', '办理时限', '办结时限', '承诺期限', '承诺时限（工作日）', '时限'], {
+    hint: {
+      zh: '当场办结的填“即办”；新增事项不填时同法定时限',
+      en: '即办 when decided on the spot; the statutory limit for a new item unless told',
+    },
+  }),
+  field('handling', '办件类型', 'Handling', ['办理类型'], { options: ['即办件', '承诺件'] }),
+  field('papers', '申请材料', 'Documents', ['所需材料', '办理材料', '材料清单', '提交材料', '材料'], {
+    hint: { zh: '一行一项，或用分号隔开', en: 'One per line, or separated by semicolons' },
+  }),
+  field('conditions', '受理条件', 'Conditions', ['申请条件', '办理条件']),
+  field('fee', '收费标准', 'Fee', ['收费', '是否收费', '收费情况', '费用', '收费（元）'], {
+    hint: { zh: '如：不收费、20元', en: 'Such as 不收费 or 20元' },
+  }),
+  field('basis', '设定依据', 'Legal basis', ['设定和实施依据', '法律依据', '政策依据', '实施依据', '办理依据', '依据']),
+  field('about', '事项说明', 'Description', ['服务内容', '事项简介', '说明']),
+]
+
+const typeSynonyms = {
+  其他行政权力事项: 'OTHER_POWER',
+  其他权力: 'OTHER_POWER',
+  其他类: 'OTHER_POWER',
+  公共服务事项: 'PUBLIC_SERVICE',
+  便民服务: 'PUBLIC_SERVICE',
+} as const
+
+/** The highest first: an item that several levels handle is decided by the highest. */
+const levelWords: readonly [Item['level'], RegExp][] = [
+  ['PROVINCE', /省|自治区/],
+  ['PREFECTURE', /州|盟|地级|(?<!县.?)市(?!.?区)/],
+  ['COUNTY', /县|旗|(?<!社)区/],
+  ['TOWNSHIP', /乡|镇|街道/],
+  ['VILLAGE', /村|社区/],
+]
+
+const levelOfDepartment = (name: string): Item['level'] | undefined =>
+  /(服务站|村委会|居委会|[村居]民委员会)$/.test(name)
+    ? 'VILLAGE'
+    : /[乡镇](人民)?政府|街道|乡镇|(便民|为民)服务中心/.test(name)
+      ? 'TOWNSHIP'
+      : undefined
+
+/** A bare number counts working days. @returns null for "on the spot", undefined for an unreadable text */
+function parseLimit(text: string): Item['statutory'] | null | undefined {
+  if (/^(即办件?|即时(办结|办理)?|当场(办结|办理)?|即来即办|立等可取|0(个?工作日)?)$/.test(text)) return null
+  const [, digits, unit] = /^(\d{1,3})\(?个?(工作日|自然日|日|天|月)?\)?内?(?:办结)?$/.exec(withArabicDigits(text)) ?? []
+  const n = Number(digits) * (unit === '月' ? 30 : 1)
+  return n >= 1 && n <= 366 ? { n, unit: unit === undefined || unit === '工作日' ? 'workingDays' : 'days' } : undefined
+}
+
+/** Splits at line breaks, semicolons and numbering, and at 、 outside brackets when asked to and there is nothing else. */
+function splitList(text: string, atCommas: boolean): string[] {
+  const parts = text
+    .split(/[\n;；]|(?:^|(?<=[\s。，,;；]))(?:\d{1,2}[.、．)）](?!\d)|[(（]\d{1,2}[)）])|[①-⑳]/m)
+    .filter((part) => part.trim() !== '')
+  const entries = atCommas && parts.length === 1 ? (parts[0] ?? '').split(/、(?![^(（]*[)）])/) : parts
+  return [...new Set(entries.map((entry) => entry.trim().replace(/[。，,]$/, '')).filter((entry) => entry !== ''))]
+}
+
+/** Titles in 《》 with their article; lists often quote the wording of the article as well. */
+function parseBasis(text: string): string[] {
+  const cited = [...text.matchAll(/《([^《》]+)》\s*(?:[(（][^)）]*[)）])?\s*(第[^条\s]{1,8}条(?:[、，,和及]第[^条\s]{1,8}条)*)?/g)]
+  return cited.length === 0
+    ? splitList(text, false)
+    : [...new Set(cited.map(([, title, article]) => [title, article].filter(Boolean).join(' ')))]
+}
+
+/** An item's fields as Chinese text by column. */
+export function displayItem(item: ItemChanges): Record<string, string> {
+  const { name, basicCode, about, type, category, level, statutory, promised, papers, conditions, feeFen, feeRates, basis } = item
+  const zh = (words: Readonly<Record<string, { zh: string }>>, key: string | undefined) => words[key ?? '']?.zh
+  const texts = {
+    name,
+    basicCode,
+    about,
+    type: zh(itemTypes.words, type),
+    category: zh(categories.words, category),
+    level: zh(itemLevels.words, level),
+    statutory: statutory && limitInWords(statutory).zh,
+    promised: promised === null ? '即办' : promised && limitInWords(promised).zh,
+    handling: promised === null ? '即办件' : promised && '承诺件',
+    papers: papers?.join('；'),
+    conditions: conditions?.join('；'),
+    fee: feeFen === undefined ? undefined : feeFen === 0 ? '不收费' : feeRates || `${feeFen / 100}元`,
+    basis: basis?.join('；'),
+  }
+  return Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, text ?? '']))
+}
+
+export const itemsFormat: ImportFormat<ItemListRow> = {
+  fields,
+  parse({ cells }) {
+    const problems: RowProblem[] = []
+    /** Undefined for an empty cell, and with an error for one that `parse` does not read. */
+    function read<Value>(key: string, parse: (text: string) => Value | undefined, zh: string, en: string): Value | undefined {
+      const text = cells[key] ?? ''
+      const value = isBlank(text) ? undefined : parse(text)
+      if (value === undefined && !isBlank(text))
+        problems.push(rowError(key, `无法识别“${text.slice(0, 30)}”。${zh}`, `“${text.slice(0, 30)}” cannot be read. ${en}`))
+      return value
+    }
+    const short = (key: string) =>
+      read(
+        key,
+        (text) => (text.length > 500 ? undefined : text.replaceAll(/\s*\n\s*/g, '')),
+        '不能超过500个字。',
+        'Use at most 500 characters.',
+      )
+    const list = (key: string, parse: (text: string) => string[]) => {
+      if (compact(cells[key] ?? '') === '无') return []
+      const fitting = (text: string) => [parse(text)].find((all) => all.length <= 50 && all.every(({ length }) => length <= 500))
+      return read(key, fitting, '最多50项，每项不超过500个字。', 'Enter at most 50 entries of 500 characters.')
+    }
+    const limit = (key: string) =>
+      read(
+        key,
+        (text) => parseLimit(compact(text)),
+        '请填写如“5个工作日”“30日”或“即办”。',
+        'Enter a limit such as 5个工作日, 30日 or 即办.',
+      )
+    const warn = (key: string, zh: string, en: string) => problems.push(rowWarning(key, zh, en))
+
+    const name = short('name') ?? ''
+    if (isBlank(cells.name ?? '')) problems.push(rowError('name', '请填写事项名称。', 'Enter the name of the item.'))
+    const department = compact(short('department') ?? '')
+    const levels = read(
+      'level',
+      (text) =>
+        [levelWords.filter(([, words]) => words.test(text.replaceAll(/(?<=县级?)[(（][^)）]*[)）]/g, '')))].find(
+          ({ length }) => length > 0,
+        ),
+      '请填写县级、乡镇级或村级等。',
+      'Enter a level such as 县级, 乡镇级 or 村级.',
+    )
+    if (levels !== undefined && levels.length > 1)
+      warn('level', '填写了多个层级，按其中最高的一级审批。', 'Several levels are named; the highest decides.')
+    const category = matchOption(cells.category ?? '', categories)
+    // Some lists put the type under the heading 分类.
+    const typeAsCategory = matchOption(cells.category ?? '', itemTypes, typeSynonyms)
+    if (category === undefined && typeAsCategory === undefined && !isBlank(cells.category ?? ''))
+      warn(
+        'category',
+        `平台没有“${cells.category}”这个分类，已使用原有或默认分类。`,
+        `There is no category “${cells.category}”; the present or default one is used.`,
+      )
+    const isInstant = read(
+      'handling',
+      (text) => (/即办/.test(text) ? true : /承诺|上报|联办/.test(text) ? false : undefined),
+      '请填写即办件或承诺件。',
+      'Enter 即办件 or 承诺件.',
+    )
+    const [statutory, promised] = [limit('statutory'), limit('promised')]
+    for (const key of ['statutory', 'promised'])
+      if (cells[key]?.includes('月')) warn(key, '每月按30日折算。', 'A month is counted as 30 days.')
+    const fee =
+      compact(cells.fee ?? '') === '无'
+        ? free
+        : read('fee', parseFee, '请填写“不收费”或带金额的收费标准，如“20元”。', 'Enter 不收费, or the rates with an amount such as 20元.')
+    const papers = list('papers', (text) => splitList(text, true))
+    for (const paper of papers?.filter(isCatchAll) ?? [])
+      warn(
+        'papers',
+        `“${paper}”是兜底条款，未列入申请材料。确有需要的请逐项写明。`,
+        `“${paper}” is a catch-all and is left out. Name each document that is needed.`,
+      )
+    const basis = list('basis', parseBasis)
+    const value: ItemListRow = {
+      name,
+      department,
+      basicCode: short('basicCode'),
+      about: short('about'),
+      type:
+        read(
+          'type',
+          (text) => matchOption(text, itemTypes, typeSynonyms),
+          '请填写行政许可、公共服务等类型。',
+          'Enter a type such as 行政许可 or 公共服务.',
+        ) ?? typeAsCategory,
+      category,
+      matter: matchOption(department, matters) ?? guessMatter(department),
+      level: levels?.[0]?.[0] ?? levelOfDepartment(department),
+      statutory: statutory === null ? { n: 1, unit: 'workingDays' } : statutory,
+      promised: isInstant === true || (statutory === null && promised === undefined) ? null : promised,
+      papers: papers?.filter((paper) => !isCatchAll(paper)),
+      conditions: list('conditions', (text) => splitList(text, false)),
+      ...fee,
+      basis: basis?.length === 0 ? undefined : basis,
+    }
+    const isValid = problems.every(({ severity }) => severity !== 'error')
+    return { value: isValid ? value : undefined, display: { ...displayItem(value), department }, problems }
+  },
+  keyOf: ({ name, level }) => `${compact(name)} ${level ?? ''}`,
+}
+
+const free = { feeFen: 0, feeRates: '' }
+
+/** A fee with several rates, or with a unit such as 平方米, keeps its text; `feeFen` is then its first amount, in 分. */
+function parseFee(text: string): typeof free | undefined {
+  const plain = compact(text).replaceAll(/(?<=\d),(?=\d{3})/g, '')
+  if (/^(否|不收费|免费|不收取(任何)?费用)。?$/.test(plain)) return free
+  const amount = /^(?:每[件次证本人张])?¥?(\d{1,7}(?:\.\d{1,2})?)元?(?:\/[件次证本人张])?$/.exec(plain)?.[1]
+  if (amount !== undefined) return { feeFen: Math.round(Number(amount) * 100), feeRates: '' }
+  if (text.length > 500) return undefined
+  const amounts = Array.from(plain.matchAll(/([\d.]+)(万?)元/g), ([, yuan, large]) => Math.round(Number(yuan) * (large ? 1e6 : 100)))
+  const feeFen = amounts.find((fen) => fen > 0 && fen < 1e9)
+  return feeFen === undefined ? undefined : { feeFen, feeRates: text.replaceAll(/\s+/g, ' ') }
+}

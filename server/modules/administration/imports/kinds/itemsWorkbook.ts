@@ -1,0 +1,24 @@
+/** Reads the catalogue's detailed workbook, which has a sheet for the items and one for each of their lists. */
+import type { readAmendmentFile } from '#contract/public-services/catalogue'
+import type { ReturnsOf } from '#contract/operation'
+import { wrong } from '#platform'
+import { parts, rowsIn } from '#procedures/services'
+import { unpack } from '../pack.ts'
+import type { ReadInput, ReadOutput, SourcePart } from '../readFile.worker.ts'
+import { runInWorker } from '../worker.ts'
+
+/** @throws DomainError INVALID for a file that cannot be read */
+export async function readItemWorkbook(bytes: unknown): Promise<ReturnsOf<typeof readAmendmentFile>> {
+  if (!Buffer.isBuffer(bytes)) throw wrong('INVALID', 'body.file', '请选择要导入的文件。', 'Choose a file.')
+  const input: ReadInput = { bytes, fileName: 'catalogue.xlsx', guide: { name: '', firstCell: '' } }
+  const read = await runInWorker<ReadOutput>(new URL('../readFile.worker.ts', import.meta.url), input)
+  if ('refusal' in read) throw wrong('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
+  const sheets = Map.groupBy(
+    read.parts.map((part) => unpack(part) as SourcePart),
+    ({ name }) => name,
+  )
+  const rowsBySheet = new Map([...sheets].map(([name, slices]) => [name.trim(), slices.flatMap(({ rows }) => rows)]))
+  const { rows, lacks } = rowsIn([...rowsBySheet].map(([sheet, own]) => ({ sheet, data: own.map(({ cells }) => cells) })))
+  // The reader leaves out empty rows, so a row's position is not yet its number in the spreadsheet.
+  return { rows: rows.map((row) => ({ ...row, line: rowsBySheet.get(parts[row.part].name.zh)?.[row.line - 1]?.line ?? row.line })), lacks }
+}

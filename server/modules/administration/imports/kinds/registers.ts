@@ -1,0 +1,164 @@
+/** Imports the entries of one register. Its columns are the register's fields, as in its export. */
+import type { RowProblem } from '#contract/administration/imports'
+import { type Context, wrong } from '#platform'
+import {
+  answerIn,
+  type Carried,
+  cellOf,
+  type Field,
+  headOf,
+  nameField,
+  noEnd,
+  type Register,
+  unitHead,
+  untilHead,
+  versionHead,
+} from '#procedures'
+import { findRegister } from '#procedures/definitions'
+import { putRegisterRows, type RegisterRow, registerToKeep, undoRegisterRows } from '#modules/directory/registers'
+import type { ImportDefinition, ImportField, ImportRun, ParsedRow, RowResult, SourceRow } from '../definition.ts'
+import { dateError, isBlank, parseDate, parseYesNo, rowError, rowWarning } from '../spreadsheet/cells.ts'
+import type { TitleField } from '../spreadsheet/tables.ts'
+import { organisationInTitle } from './rosterFormatValues.ts'
+
+/** The keys of the columns that every register has. No field of a register begins with an underscore. */
+const [unitKey, untilKey, versionKey] = ['_unit', '_until', '_version']
+
+const unit: TitleField = {
+  key: unitKey,
+  heading: { zh: unitHead, en: 'Belongs to' },
+  synonyms: ['所属组织', '所属党组织', '所属支部', '所在党支部', '所属机构', '所在单位', '单位名称'],
+  hint: { zh: '本单位或下级单位的名称；不填为本单位', en: 'This organisation or one below it; this one when empty' },
+  fromTitle: organisationInTitle,
+}
+
+const commonFields: readonly ImportField[] = [
+  unit,
+  {
+    key: untilKey,
+    heading: { zh: untilHead, en: 'Used until' },
+    synonyms: ['停用日期', '有效期至', '截止日期'],
+    hint: { zh: '长期使用的不填', en: 'Empty when there is no last day' },
+  },
+  {
+    key: versionKey,
+    heading: { zh: versionHead, en: 'Version' },
+    hint: {
+      zh: '导出的表格自带，用于防止覆盖他人的修改；新增的不填',
+      en: 'Comes with an export and protects later changes; empty for new entries',
+    },
+  },
+]
+
+function toImportField([key, field]: [string, Field<Carried>]): ImportField {
+  const heading = field.short ?? field.words
+  const options = field.type === 'yes/no' ? ['是', '否'] : Object.values(field.options ?? {}).map(({ zh }) => zh)
+  return {
+    key,
+    heading,
+    synonyms: [field.words.zh, field.words.en, heading.zh.replace(/日期$/, '时间')],
+    required: field.optional !== true,
+    ...(field.type === 'some of' ? { hint: { zh: `可多选，用顿号分隔：${options.join('、')}`, en: `Any of: ${options.join('、')}` } } : {}),
+    ...(field.type === 'one of' || field.type === 'yes/no' ? { options } : {}),
+    ...(field.telephone === true ? { sensitive: true } : {}),
+  }
+}
+
+/** Registers store whole days, so a month alone is an error. */
+function parseDay(key: string, text: string, problems: RowProblem[]): string {
+  const date = parseDate(text)
+  if (date === undefined) problems.push(dateError(key, text))
+  else if (date.length === 7)
+    problems.push(rowError(key, `“${text}”只有年月，请填写到日。`, `"${text}" gives only the month. Add the day.`))
+  return date ?? text
+}
+
+function parseAnswer(key: string, field: Field<Carried>, text: string, problems: RowProblem[]): unknown {
+  if (field.type === 'day') return isBlank(text) ? undefined : parseDay(key, text, problems)
+  const answer = field.type === 'yes/no' ? parseYesNo(text) : answerIn(field, text)
+  const refuse = (zh: string, en: string) =>
+    problems.push(rowError(key, `无法识别“${text}”，请填写${zh}。`, `"${text}" is not recognised. Enter ${en}.`))
+  const { type, options = {} } = field
+  if (type === 'yes/no' && answer === undefined) refuse('“是”或“否”', '是 or 否')
+  else if ((type === 'number' || type === 'money') && typeof answer !== 'number') refuse('数字，不带单位', 'a number without a unit')
+  else if ((type === 'one of' || type === 'some of') && [answer].flat().some((code) => !Object.hasOwn(options, String(code)))) {
+    const names = Object.values(options).map(({ zh }) => zh)
+    refuse(names.join('、'), names.join(', '))
+  }
+  return answer
+}
+
+function parse({ fields }: Register<Carried>, { cells }: SourceRow): ParsedRow<RegisterRow> {
+  const problems: RowProblem[] = []
+  const display = { ...cells }
+  // In an exported row, which has a version, an emptied cell clears the value. Any other list may simply not know it.
+  const isExported = Boolean(cells[versionKey])
+  const asks = Object.keys(fields).filter((key) => (isExported ? key in cells : Boolean(cells[key])))
+  const answers: Record<string, unknown> = {}
+  for (const [key, field] of Object.entries(fields)) {
+    const text = cells[key] ?? ''
+    const before = problems.length
+    const answer = text === '' ? undefined : parseAnswer(key, field, text, problems)
+    if (text === '' && key === nameField({ fields })) problems.push(rowError(key, `请填写${headOf(field)}。`, 'Enter the name.'))
+    if (answer === undefined || problems.length > before) continue
+    answers[key] = answer
+    display[key] =
+      field.type === 'day' ? (answer as string) : ['spot', 'outline'].includes(field.type) ? text : String(cellOf(field, answer))
+  }
+  const row: RegisterRow = { answers, asks, unit: cells[unitKey] ?? '' }
+  const [until, version = ''] = [cells[untilKey], cells[versionKey]]
+  if (until !== undefined && (isExported || until !== '')) {
+    row.until = noEnd.test(until) ? null : parseDay(untilKey, until, problems)
+    display[untilKey] = row.until ?? ''
+  }
+  if (/^\d{1,9}$/.test(version)) row.version = Number(version)
+  else if (version !== '')
+    problems.push(rowError(versionKey, '版本应为导出时的数字，请恢复或清空。', 'Restore the exported version number, or clear it.'))
+  return { value: problems.length === 0 ? row : undefined, display, problems }
+}
+
+const duplicateHint = { zh: '不是同一条记录的，请在名称后加上编号。', en: 'If it is another entry, add a number to its name.' }
+
+const outcomes = { added: 'added', changed: 'changed', same: 'unchanged', newer: 'failed', wrong: 'failed' } as const
+
+async function putRows(ctx: Context, { id, node, variant, services }: ImportRun, rows: readonly RegisterRow[], trial: boolean) {
+  const results = await putRegisterRows(ctx, services, node, registerToKeep(ctx, node, variant ?? ''), id, { rows, trial })
+  return results.map(({ verdict, why, entryId }, index): RowResult<string> => {
+    const problems =
+      why === null
+        ? []
+        : verdict === 'newer'
+          ? [rowError(versionKey, `${why.zh}。确需按表格覆盖的，请清空版本。`, `${why.en}. To overwrite it, clear the version.`)]
+          : [rowError(null, why.zh, why.en)]
+    if (verdict === 'changed' && rows[index]?.version === undefined)
+      problems.push(
+        rowWarning(null, `将覆盖本单位的同名记录。${duplicateHint.zh}`, `This overwrites the entry of that name. ${duplicateHint.en}`),
+      )
+    return { outcome: outcomes[verdict], problems, ...(entryId === undefined ? {} : { undo: entryId }) }
+  })
+}
+
+const changedSince = { zh: '该记录在导入后已被修改，未撤销。', en: 'The entry was changed after the import, so it stays.' }
+
+/** The undo data of a row is the id of its entry. */
+export const registersImport: ImportDefinition<RegisterRow, string> = {
+  format(variant) {
+    const register = findRegister(variant ?? '')
+    if (register === undefined)
+      throw wrong('INVALID', 'query.variant', '请选择台账类型，如 equipment。', 'Choose a register, such as equipment.')
+    const name = nameField(register)
+    return {
+      fields: [...Object.entries(register.fields).map(toImportField), ...commonFields],
+      parse: (row) => parse(register, row),
+      keyOf: (row) => JSON.stringify([row.unit, row.answers[name]]),
+      duplicateHint,
+    }
+  },
+  authorize: (ctx, { node, variant }) => void registerToKeep(ctx, node, variant ?? ''),
+  preview: async (ctx, run, rows) => (await putRows(ctx, run, rows, true)).map(({ outcome, problems }) => ({ outcome, problems })),
+  apply: (ctx, run, rows) => putRows(ctx, run, rows, false),
+  async undo(ctx, { id, node, variant, services }, entryIds) {
+    const { undone } = await undoRegisterRows(ctx, services, node, registerToKeep(ctx, node, variant ?? ''), id, entryIds)
+    return entryIds.map((entryId) => (undone.has(entryId) ? null : changedSince))
+  },
+}

@@ -1,0 +1,205 @@
+/** The kind `roster`: registers and updates members, and proposes the posts and seats of their 党内职务. */
+import type { RowProblem } from '#contract/administration/imports'
+import { stages } from '#contract/directory/members'
+import type { Words } from '#contract/vocabulary'
+import { submitPostBatch } from '#modules/portal/identity'
+import {
+  applyMemberImport,
+  findMemberUndoObstacles,
+  holdsMembers,
+  type MemberPlan,
+  type MemberUndo,
+  planMemberImport,
+  type RosterEntry,
+  undoMemberImport,
+} from '#modules/directory/members'
+import type { Context } from '#platform'
+import { addMonths, dayOf } from '#rules'
+import type { ImportDefinition, ImportFormat, ImportRun, RowResult } from '../definition.ts'
+import { isBlank, parseDate, rowWarning } from '../spreadsheet/cells.ts'
+import { loadDirectory, type PlaceDirectory } from './postsPlaces.ts'
+import { proposeByRow, withdrawByRow } from './postsProposals.ts'
+import { rosterFormat, type RosterRow } from './rosterFormat.ts'
+import { listOffices } from './rosterOffices.ts'
+import { clearSeats, fillSeats, type SeatKey } from './rosterSeats.ts'
+
+/** `derived`: taken from the identity number, not from a cell. These never overwrite what a stored member has declared. */
+type Row = RosterRow & { derived: Pick<RosterRow, 'gender' | 'bornOn'>; columns: string[] }
+
+interface Undo {
+  member?: MemberUndo | undefined
+  proposalIds: string[]
+  seats: SeatKey[]
+}
+
+const format: ImportFormat<Row> = {
+  ...rosterFormat,
+  parse(row, today) {
+    const parsed = rosterFormat.parse(row, today)
+    if (parsed.value === undefined) return { ...parsed, value: undefined }
+    const { gender, bornOn, ...rest } = parsed.value
+    const value: Row = { ...rest, derived: {}, columns: Object.keys(row.cells) }
+    if (gender !== undefined) (isBlank(row.cells.gender ?? '') ? value.derived : value).gender = gender
+    if (bornOn !== undefined) (parseDate(row.cells.bornOn ?? '') === bornOn ? value : value.derived).bornOn = bornOn
+    return { ...parsed, value }
+  },
+}
+
+/** Source: 党章 Art. 7. */
+const probationMonths = 12
+
+/** What a new member gets where the row says nothing, each with the text that the preview shows. */
+function assumptionsFor(row: Row, today: string) {
+  const { joinedOn = today, fullMemberOn } = row
+  const probationEnd = addMonths(joinedOn.length === 7 ? `${joinedOn}-01` : joinedOn, probationMonths).slice(0, joinedOn.length)
+  const stage = row.stage ?? (fullMemberOn !== undefined || probationEnd <= today ? 'FULL' : 'PROBATIONARY')
+  const assumed: { field: 'ethnicity' | 'education' | 'stage' | 'fullMemberOn'; value: string; text: Words }[] = []
+  if (row.ethnicity === undefined) assumed.push({ field: 'ethnicity', value: '97', text: { zh: '其他', en: 'Other' } })
+  if (row.education === undefined) assumed.push({ field: 'education', value: '90', text: { zh: '其他', en: 'Other' } })
+  if (row.stage === undefined) assumed.push({ field: 'stage', value: stage, text: stages.words[stage] })
+  if (stage === 'FULL' && fullMemberOn === undefined && probationEnd <= today)
+    assumed.push({ field: 'fullMemberOn', value: probationEnd, text: { zh: probationEnd, en: probationEnd } })
+  return assumed
+}
+
+function toEntry(row: Row, run: ImportRun, directory: PlaceDirectory, today: string): RosterEntry {
+  const { branch: shortName, branchAsWritten, partyPost: _partyPost, columns: _columns, derived, ...values } = row
+  const name = branchAsWritten ?? shortName
+  const ownBranch = holdsMembers(run.node.kind) ? run.node : null
+  const assumed = Object.fromEntries(assumptionsFor(row, today).map(({ field, value }) => [field, value]))
+  return {
+    values,
+    branch: name === undefined ? ownBranch : directory.find(name, 'branch', ({ kind }) => holdsMembers(kind)),
+    defaults: { ...derived, ...assumed, ...(row.lostContactSince !== undefined && { contact: 'LOST_CONTACT' }) },
+  }
+}
+
+/** Shows the branch that was found, and every value that the row did not state. */
+function describe(row: Row, plan: MemberPlan, directory: PlaceDirectory, today: string) {
+  const display: Record<string, string> = {}
+  const problems: RowProblem[] = [...plan.problems]
+  if (plan.outcome === 'failed') return { display, problems }
+  display.branch = (plan.outcome === 'added' ? plan.branch : directory.get(plan.stored.organisationId))?.name ?? row.branch ?? ''
+  if (plan.outcome !== 'added') {
+    const { name, phone } = plan.stored
+    // Each problem of a stored member is about a cell that is not applied.
+    for (const { field } of plan.problems) if (field !== null && field !== 'branch') display[field] = '（保持原值）'
+    if (phone !== null && plan.changes.phone !== undefined)
+      problems.push(
+        rowWarning(
+          'phone',
+          `将替换尾号 ${phone.slice(-4)} 的原手机号，请核对。`,
+          `This replaces the number ending in ${phone.slice(-4)}. Check it.`,
+        ),
+      )
+    if (plan.changes.name !== undefined)
+      problems.push(
+        rowWarning('name', `姓名将由“${name}”改为“${row.name}”，请核对。`, `The name changes from “${name}” to “${row.name}”. Check it.`),
+      )
+    return { display, problems }
+  }
+  if (row.contact === undefined && row.lostContactSince !== undefined) {
+    display.contact = '是'
+    problems.push(
+      rowWarning(
+        'contact',
+        '填写了失去联系日期，登记为失联党员，请核对。',
+        'The row says when contact was lost, so the member is stored as out of contact.',
+      ),
+    )
+  }
+  // A probation can be extended by one year, so only the stage of a recent member is in doubt.
+  const isRecent = (row.joinedOn ?? today) > addMonths(today, -2 * probationMonths)
+  for (const { field, text } of assumptionsFor(row, today)) {
+    display[field] = text.zh
+    if (!row.columns.includes(field) && !(field === 'stage' && isRecent)) continue
+    if (field === 'stage' && row.fullMemberOn !== undefined) continue
+    const { zh, en } = rosterFormat.fields.find(({ key }) => key === field)?.heading ?? text
+    const basis =
+      field === 'stage' || field === 'fullMemberOn'
+        ? { zh: '按预备期一年推算，', en: ', assuming a year of probation' }
+        : { zh: '', en: '' }
+    problems.push(
+      rowWarning(
+        field,
+        `未填写${zh}，${basis.zh}登记为“${text.zh}”，请核对。`,
+        `${en} is empty and is stored as “${text.en}”${basis.en}. Check it.`,
+      ),
+    )
+  }
+  return { display, problems }
+}
+
+async function importRoster(ctx: Context, run: ImportRun, rows: readonly Row[], writes: boolean): Promise<RowResult<Undo>[]> {
+  const today = dayOf(ctx.now)
+  const directory = await loadDirectory(ctx, run.node)
+  const plans = await planMemberImport(
+    ctx,
+    run.services,
+    run.node,
+    rows.map((row) => toEntry(row, run, directory, today)),
+    writes,
+  )
+  const memberUndos = writes ? await applyMemberImport(ctx, run.services, run.id, plans) : []
+  const planned = rows.flatMap((row, index) => {
+    const plan = plans[index]
+    return plan === undefined ? [] : { row, plan, offices: listOffices(row, plan, directory, writes) }
+  })
+  const seats = await fillSeats(
+    ctx,
+    planned.map(({ offices }) => offices.seats),
+    writes,
+  )
+  const posts = await proposeByRow(
+    ctx,
+    run,
+    planned.map(({ offices }) => offices.proposals),
+    writes,
+  )
+  return planned.map(({ row, plan, offices }, index) => {
+    const { filled = [], warnings = [] } = seats[index] ?? {}
+    const { added = 0, ids = [], messages = [] } = posts[index] ?? {}
+    const { display, problems } = describe(row, plan, directory, today)
+    if (offices.display !== undefined) display.partyPost = offices.display
+    problems.push(...[...offices.warnings, ...messages, ...warnings].map(({ zh, en }) => rowWarning('partyPost', zh, en)))
+    const outcome = plan.outcome === 'unchanged' && added + filled.length > 0 ? 'changed' : plan.outcome
+    const isWritten = writes && (outcome === 'added' || outcome === 'changed')
+    return { outcome, problems, display, ...(isWritten && { undo: { member: memberUndos[index], proposalIds: ids, seats: filled } }) }
+  })
+}
+
+/** A row stays whole or goes whole. Its posts go before its member, because their unused accounts refer to the member. */
+async function undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promise<(Words | null)[]> {
+  const reasons = new Map<Undo, Words>()
+  const remaining = () => rows.filter((row) => !reasons.has(row))
+  const membersOf = (some: readonly Undo[]) => some.flatMap(({ member }) => member ?? [])
+  const keep = (some: readonly Undo[], found: readonly (Words | null | undefined)[]) => {
+    for (const [index, row] of some.entries()) if (found[index]) reasons.set(row, found[index])
+  }
+  keep(
+    rows.filter(({ member }) => member !== undefined),
+    await findMemberUndoObstacles(ctx, run.id, membersOf(rows)),
+  )
+  keep(
+    remaining(),
+    await withdrawByRow(
+      ctx,
+      run,
+      remaining().map(({ proposalIds }) => proposalIds),
+    ),
+  )
+  await clearSeats(
+    ctx,
+    remaining().flatMap(({ seats }) => seats),
+  )
+  const kept = await undoMemberImport(ctx, run.services, membersOf(remaining()))
+  return rows.map((row) => reasons.get(row) ?? kept.get(row.member?.id ?? '') ?? null)
+}
+
+export const rosterImport: ImportDefinition<Row, Undo> = {
+  format: () => format,
+  preview: async (ctx, run, rows) => (await importRoster(ctx, run, rows, false)).map(({ undo: _undo, ...result }) => result),
+  apply: (ctx, run, rows) => importRoster(ctx, run, rows, true),
+  finish: (ctx, run) => submitPostBatch(ctx, run.id),
+  undo,
+}

@@ -1,0 +1,62 @@
+/** What the 党内职务 of a roster row proposes: posts, and seats in a committee. */
+import type { Words } from '#contract/vocabulary'
+import type { PostProposal } from '#modules/portal/identity'
+import type { MemberPlan } from '#modules/directory/members'
+import type { PlaceDirectory } from './postsPlaces.ts'
+import { describePosts } from './postsProposals.ts'
+import { parseTitles, resolveTitle } from './postsTitles.ts'
+import type { RosterRow } from './rosterFormat.ts'
+import type { SeatRequest } from './rosterSeats.ts'
+
+interface RowOffices {
+  proposals: PostProposal[]
+  seats: SeatRequest[]
+  warnings: Words[]
+  /** The title with the posts that it stands for. */
+  display?: string
+}
+
+const notCurrent = { zh: '此人不是党籍正常的在册党员，未提交岗位。', en: 'This person is not a current member, so no post is proposed.' }
+const otherBranch = { zh: '所在党支部与已登记的不一致，未提交岗位。', en: 'The branch differs from the record, so no post is proposed.' }
+const noPhone = {
+  zh: '未填写手机号，无法开通账号，未提交岗位。请补填手机号后重新导入。',
+  en: 'Without a mobile number there is no account, so no post is proposed. Add the number and import the file again.',
+}
+const noGroup = {
+  zh: '此人尚未编入党小组，党小组长岗位暂设在党支部。',
+  en: 'This member is in no group yet, so the group leader’s post is proposed at the branch.',
+}
+
+/** @param isStored false in a preview, where a new member has no record yet */
+export function listOffices(row: RosterRow, plan: MemberPlan, directory: PlaceDirectory, isStored: boolean): RowOffices {
+  const titles = parseTitles(row.partyPost ?? '')
+  const result: RowOffices = { proposals: [], seats: [], warnings: [] }
+  if (plan.outcome === 'failed' || titles.length === 0) return result
+  const member =
+    plan.outcome === 'added' ? { ...plan.fields, id: plan.id, organisationId: plan.branch.id } : { ...plan.stored, ...plan.changes }
+  const branch = directory.get(member.organisationId)
+  if (branch === undefined || plan.problems.some(({ field }) => field === 'branch')) return { ...result, warnings: [otherBranch] }
+  if (member.membership !== 'NORMAL' || (member.stage !== 'FULL' && member.stage !== 'PROBATIONARY'))
+    return { ...result, warnings: [notCurrent] }
+  // An import may not put a number into the record of a member with a seat, but it may propose one: the approver is then the second person.
+  const phone = member.phone ?? row.phone
+  const memberId = plan.outcome === 'added' && !isStored ? null : member.id
+  const group = directory.get(member.groupId ?? '')
+
+  for (const title of titles) {
+    const isGroupLeader = title.meaning === 'groupLeader'
+    const office = resolveTitle(title, isGroupLeader ? (group ?? branch) : branch, directory)
+    if ('zh' in office) {
+      result.warnings.push(office)
+      continue
+    }
+    const { node, seat, roles } = office
+    if (seat !== null)
+      result.seats.push({ node, role: seat, member: { id: member.id, name: member.name, isFull: member.stage === 'FULL' } })
+    if (phone === undefined) result.warnings.push(noPhone)
+    else result.proposals.push(...roles.map((role) => ({ node, role, name: member.name, phone, memberId })))
+    if (isGroupLeader && group === undefined && phone !== undefined) result.warnings.push(noGroup)
+  }
+  if (result.proposals.length > 0) result.display = `${row.partyPost}（岗位：${describePosts(result.proposals, branch.id)}）`
+  return { ...result, warnings: [...new Set(result.warnings)] }
+}

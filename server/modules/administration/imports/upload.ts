@@ -1,0 +1,110 @@
+/** The upload: reads the file, stores its cells sealed, and proposes a column mapping. */
+import { hash } from 'node:crypto'
+import { setImmediate } from 'node:timers/promises'
+import type { ImportDetail, ImportKind, ImportSheet } from '#contract/administration/imports'
+import { cannot, type Context, insert, type Node, sentAgain, type Services, sql, type Within, wrong } from '#platform'
+import { sealJson } from './chunks.ts'
+import type { ImportField } from './definition.ts'
+import { definitions } from './kinds/index.ts'
+import type { ReadInput, ReadOutput, SheetHead } from './readFile.worker.ts'
+import { authorizeImport, getOwnImport, type ImportRecord, type Layout, toDetail } from './records.ts'
+import { maskNumber } from './rows.ts'
+import { findReasonToSkip } from './spreadsheet/notices.ts'
+import { proposeMapping, summarizeSheets } from './spreadsheet/tables.ts'
+import { guideSheet } from './workbooks.ts'
+import { runInWorker } from './worker.ts'
+
+/** Imports of one user and post that may wait for their commit. */
+const maxUnfinished = 20
+
+interface Upload {
+  id: string
+  node: Node
+  kind: ImportKind
+  variant: string | null
+  fileName: string
+}
+
+const guideNote = { zh: '模板自带的填写说明，无需导入。', en: 'The guide of the template; it has no data.' }
+
+function describeSheet({ head, isGuide, rowCount, filled }: SheetHead, fields: readonly ImportField[]): ImportSheet {
+  const workbook = { sheets: [head] }
+  const [mapping] = proposeMapping(workbook, fields)
+  if (mapping === undefined) throw new Error('the reader proposed no mapping for a sheet')
+  const above = head.rows.filter(({ line }) => line <= mapping.lastLine)
+  const columns = (summarizeSheets(workbook, [mapping])[0]?.columns ?? []).map(({ heading, samples }, column) => ({
+    heading,
+    field: mapping.columns[column] ?? null,
+    filled: (filled[column] ?? 0) - above.filter(({ cells }) => (cells[column] ?? '') !== '').length,
+    samples: samples.map((sample) => sample.replaceAll(/\d{11,}X?/gi, maskNumber)),
+  }))
+  const rows = rowCount - above.length
+  return {
+    name: head.name,
+    used: mapping.use && rows > 0,
+    note: isGuide ? guideNote : (findReasonToSkip(head) ?? null),
+    rows,
+    header: { firstLine: mapping.firstLine, lastLine: mapping.lastLine },
+    columns,
+    defaults: mapping.defaults,
+  }
+}
+
+/** The import that an earlier, identical request has stored. @throws DomainError ID_TAKEN */
+async function findUploaded(ctx: Context, { id, node, kind, variant }: Upload, fileHash: Buffer): Promise<ImportRecord | undefined> {
+  const before = await ctx.find(sql<ImportRecord>`select * from imports.import where id = ${id}`)
+  return sentAgain(before, { accountId: ctx.account.id, postId: ctx.post.id, nodeId: node.id, kind, variant }, { fileHash })
+}
+
+async function assertQuota(ctx: Context): Promise<void> {
+  const { count } = await ctx.get(sql<{ count: number }>`
+    select count(*)::int as count from imports.import
+    where account_id = ${ctx.account.id} and post_id = ${ctx.post.id} and state in ('MAPPING', 'CHECKING', 'READY')`)
+  if (count < maxUnfinished) return
+  throw cannot(
+    'QUOTA_FULL',
+    `您已有${maxUnfinished}次导入尚未确认，请先在导入记录中完成或取消。`,
+    `You have ${maxUnfinished} unfinished imports. Commit or cancel some in the import history first.`,
+  )
+}
+
+/**
+ * Stores an uploaded file as an import in the state MAPPING. The same request again returns that import as it stands.
+ * @throws DomainError INVALID for a file that cannot be read or is past a limit; NOT_ALLOWED, ID_TAKEN, QUOTA_FULL
+ */
+export async function upload(within: Within, services: Services, request: Upload, content: unknown): Promise<ImportDetail> {
+  const { id, node, kind, variant, fileName } = request
+  if (!Buffer.isBuffer(content) || content.length === 0)
+    throw wrong('INVALID', 'body.file', '文件中没有内容，请填写后重新上传。', 'The file is empty. Fill it in and upload it again.')
+  const { fields } = definitions[kind].format(variant)
+  const fileHash = hash('sha256', content, 'buffer')
+  const repeated = await within(async (ctx) => {
+    await authorizeImport(ctx, kind, variant, node)
+    const before = await findUploaded(ctx, request, fileHash)
+    if (before === undefined) await assertQuota(ctx)
+    return before && toDetail(ctx, services, before)
+  })
+  if (repeated !== undefined) return repeated
+
+  const input: ReadInput = { bytes: content, fileName, guide: guideSheet }
+  const read = await runInWorker<ReadOutput>(new URL('./readFile.worker.ts', import.meta.url), input)
+  if ('refusal' in read) throw wrong('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
+  const layout: Layout = { sheets: [], notices: [] }
+  for (const sheet of read.sheets) {
+    layout.sheets.push(describeSheet(sheet, fields))
+    await setImmediate()
+  }
+
+  return within(async (ctx) => {
+    if ((await findUploaded(ctx, request, fileHash)) === undefined) {
+      const { secrets } = services
+      const owner = { nodeId: node.id, accountId: ctx.account.id, postId: ctx.post.id }
+      const file = { fileName, fileHash, layoutSealed: sealJson(secrets, layout), uploadedAt: ctx.now }
+      await ctx.query(insert('imports.import', { id, kind, variant, state: 'MAPPING', ...owner, ...file }))
+      for (const [seq, part] of read.parts.entries())
+        await ctx.query(sql`insert into imports.source (import_id, seq, sealed) values (${id}, ${seq}, ${secrets.seal(part)})`)
+      ctx.happened('imports.file.uploaded', node, id, { rows: layout.sheets.reduce((sum, { rows }) => sum + rows, 0) })
+    }
+    return toDetail(ctx, services, await getOwnImport(ctx, id))
+  })
+}

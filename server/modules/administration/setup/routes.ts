@@ -1,0 +1,43 @@
+import { readDivisions, shortName } from '#modules/directory/areas'
+import * as contract from '#contract/administration/setup'
+import { assertTopOrganisation } from '#modules/directory/organisations'
+import { done, handle, type Handled, handleInSteps, type Services } from '#platform'
+import { getBranding, getLogo, manifestOf, resizeLogo, saveBranding } from './branding.ts'
+import { finishSetup, getChecklist } from './checklist.ts'
+import { initialise } from './initialise.ts'
+import { assertSetupToken } from './link.ts'
+
+export const routes = (services: Services): Handled[] => [
+  handleInSteps(contract.getSetupOptions, async ({ caller }, within) => {
+    await within((ctx) => assertSetupToken(ctx, caller.secret ?? ''))
+    const divisions = await readDivisions('', 'COUNTY')
+    return { areas: divisions.map(({ code, name, parentCode }) => ({ code, name, shortName: shortName(name), parentCode })) }
+  }),
+  handleInSteps(contract.initialise, async ({ caller, body }, within) => ({
+    organisationId: await initialise(within, services, caller.secret ?? '', body),
+  })),
+  handle(contract.getBranding, getBranding),
+  handle(contract.getLogo, async (ctx, { answer }) => answer.bytes(await getLogo(ctx), 'image/png')),
+  handle(contract.getManifest, async (ctx, { query }) => manifestOf(await getBranding(ctx), query.app)),
+  handle(contract.putDisplayName, (ctx, { node, body }) => {
+    assertTopOrganisation(node)
+    return done(saveBranding(ctx, node, body))
+  }),
+  handleInSteps(contract.putLogo, async ({ node, body }, within) => {
+    assertTopOrganisation(node)
+    const logo = await resizeLogo(body as unknown as Buffer)
+    return done(within((ctx) => saveBranding(ctx, node, { logo })))
+  }),
+  handle(contract.removeLogo, (ctx, { node }) => {
+    assertTopOrganisation(node)
+    return done(saveBranding(ctx, node, { logo: null }))
+  }),
+  handle(contract.getChecklist, (ctx, { node }) => {
+    assertTopOrganisation(node)
+    return getChecklist(ctx, services, node)
+  }),
+  handle(contract.finishSetup, (ctx, { node }) => {
+    assertTopOrganisation(node)
+    return done(finishSetup(ctx, node))
+  }),
+]

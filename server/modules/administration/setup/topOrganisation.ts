@@ -1,0 +1,35 @@
+/** Creates what every installation starts with: the areas of its province, the top organisation and the agencies of the served area. */
+import { hash } from 'node:crypto'
+import { agencies } from '#modules/directory/agencies'
+import { putAreas } from '#modules/directory/areas'
+import { addOrganisations, type NewOrganisation, pathUnder, toFounding } from '#modules/directory/organisations'
+import { type Context, idOf, type Services, sql, wrong } from '#platform'
+
+export type TopOrganisation = Pick<NewOrganisation, 'nameFull' | 'shortName' | 'kind' | 'sector' | 'areaCode'>
+
+/**
+ * The organisation's id is derived from its full name, so that the extranet and the intranet get the same id.
+ * @throws DomainError INVALID when the area does not exist
+ */
+export async function createTopOrganisation(ctx: Context, services: Services, top: TopOrganisation): Promise<NewOrganisation> {
+  // A large province has 55,000 areas and as many agencies.
+  await ctx.query(sql`set local statement_timeout = '120s'`)
+  await putAreas(ctx, undefined, top.areaCode.slice(0, 2))
+  if ((await ctx.find(sql`select from areas.area where code = ${top.areaCode}`)) === undefined)
+    throw wrong('INVALID', 'body.organisation.areaCode', `没有区划代码 ${top.areaCode}，请核对。`, `No area has the code ${top.areaCode}.`)
+  const id = idOf(hash('sha256', top.nameFull, 'buffer'))
+  const organisation: NewOrganisation = {
+    ...top,
+    id,
+    name: top.shortName,
+    unitSituation: 'SAME_AS_SUPERIOR',
+    units: [],
+    parentId: null,
+    path: pathUnder('', id),
+    county: top.areaCode.slice(0, 6),
+    ...toFounding(null),
+  }
+  await addOrganisations(ctx, [organisation])
+  await agencies.seed?.(ctx, services)
+  return organisation
+}

@@ -1,0 +1,142 @@
+/** The delivery log, and what it says about the health of the gateway. */
+import type { z } from 'zod'
+import type { BodyOf, QueryOf } from '#contract/operation'
+import type { searchSmsLog, SmsLogEntry } from '#contract/administration/sms'
+import {
+  comesAfter,
+  type Context,
+  insert,
+  type Job,
+  keyOfMoment,
+  pageOf,
+  type RawBuilder,
+  type Secrets,
+  type Sentence,
+  sql,
+} from '#platform'
+import { maskPhone } from '#rules'
+import { providers } from './providers/index.ts'
+import type { Result, Settings } from './providers/provider.ts'
+import { explain, outcomeOf, type Reason } from './reasons.ts'
+
+type Entry = z.output<typeof SmsLogEntry>
+
+const retentionDays = 90
+const deletedAtOnce = 5000
+/** So many failures in a row are a fault, whatever their reasons. */
+const failuresInARow = 10
+
+/** Who made a report or a bad review is hidden from administrators, so the log must not name them either. */
+const anonymousTemplates = ['REPORT_RECEIVED', 'REPORT_NEWS', 'CASE_NEWS']
+
+export interface Try {
+  id: string
+  phone: string
+  template: string
+  provider: Settings['provider']
+  result: Result
+}
+
+/** Records a try; a later try of the same message replaces the result and is counted. */
+export async function recordTry(
+  ctx: Context,
+  secrets: Secrets,
+  { id, phone, template, provider, result }: Try,
+  at = ctx.now,
+): Promise<void> {
+  const isAnonymous = anonymousTemplates.includes(template)
+  const providerId = isAnonymous ? '' : (result.id ?? '')
+  const outcome = outcomeOf(result.reason)
+  const row = {
+    id,
+    at,
+    phoneSealed: isAnonymous ? null : secrets.seal(phone),
+    phoneHash: isAnonymous ? null : secrets.lookup('sms phone', phone),
+    template,
+    provider,
+    outcome,
+    reason: result.reason,
+    providerCode: result.code ?? '',
+    providerId,
+    delivery: outcome === 'ACCEPTED' && providerId !== '' && providers[provider].reports !== undefined ? 'PENDING' : null,
+  }
+  await ctx.query(sql`
+    ${insert('sms.message', row)}
+    on conflict (id) do update set at = excluded.at, provider = excluded.provider, outcome = excluded.outcome, reason = excluded.reason,
+      provider_code = excluded.provider_code, provider_id = excluded.provider_id, delivery = excluded.delivery, tries = sms.message.tries + 1`)
+}
+
+/** The newest entries first. */
+async function listEntries(
+  ctx: Context,
+  secrets: Secrets,
+  where: RawBuilder<unknown>,
+  limit: number,
+): Promise<(Entry & { key: string })[]> {
+  const rows = await ctx.query(sql<
+    Omit<Entry, 'phoneMasked' | 'explanation'> & { key: string; reason: Reason; phoneSealed: Buffer | null }
+  >`
+    select id, at, ${keyOfMoment(sql`at`)} as key, phone_sealed, template, provider, outcome, reason, provider_code, provider_id, tries, delivery
+    from sms.message where ${where} order by at desc, id desc limit ${limit}`)
+  return rows.map(({ phoneSealed, reason, ...row }) => ({
+    ...row,
+    phoneMasked: phoneSealed === null ? '' : maskPhone(secrets.open(phoneSealed)),
+    explanation: explain(reason),
+  }))
+}
+
+/** The newest entry that meets the condition. */
+export const findEntry = async (ctx: Context, secrets: Secrets, where: RawBuilder<unknown>): Promise<Entry | undefined> =>
+  pageOf(await listEntries(ctx, secrets, where, 1), 1).items[0]
+
+export async function searchLog(
+  ctx: Context,
+  secrets: Secrets,
+  { phone, outcome, template }: BodyOf<typeof searchSmsLog>,
+  { cursor, limit }: QueryOf<typeof searchSmsLog>,
+) {
+  const conditions = [
+    comesAfter(cursor, { at: sql`at`, id: sql`id` }),
+    ...(phone === undefined ? [] : [sql`phone_hash = any(${secrets.lookups('sms phone', phone)}::bytea[])`]),
+    ...(outcome === undefined ? [] : [sql`outcome = ${outcome}`]),
+    ...(template === undefined ? [] : [sql`template = ${template}`]),
+  ]
+  return pageOf(await listEntries(ctx, secrets, sql.join(conditions, sql` and `), limit + 1), limit)
+}
+
+const sinceLastChange = sql`at >= coalesce((select changed_at from sms.setting), '-infinity')`
+
+export const findLastTest = (ctx: Context, secrets: Secrets) => findEntry(ctx, secrets, sql`template = 'TEST' and ${sinceLastChange}`)
+
+/**
+ * What an administrator must repair, judged by the last seven days under the present settings. A fault ends when a later message is accepted;
+ * that of a template, when a later message of that template is.
+ */
+export async function findFault(ctx: Context): Promise<{ at: string; explanation: Sentence } | undefined> {
+  const recent = sql`at > platform.now() - interval '7 days' and ${sinceLastChange}`
+  const sameTemplate = sql`replace(later.template, 'TEST', 'CODE') = replace(broken.template, 'TEST', 'CODE')`
+  const fault = await ctx.find(sql<{ at: string; reason: Reason }>`
+    with broken as (select at, reason, template from sms.message where outcome = 'BROKEN' and ${recent} order by at desc limit 20),
+    latest as (select at, reason, outcome from sms.message where reason <> 'noTemplate' and ${recent} order by at desc limit ${failuresInARow})
+    select at, reason from broken where not exists (
+      select from sms.message later where later.at > broken.at and later.outcome = 'ACCEPTED' and (broken.reason <> 'template' or ${sameTemplate}))
+    union all
+    select at, reason from latest where (select count(*) from latest where outcome <> 'ACCEPTED') = ${failuresInARow}
+    order by at desc limit 1`)
+  return fault && { at: fault.at, explanation: explain(fault.reason) }
+}
+
+/** Every night at 03:35, Asia/Shanghai. The latest test stays, because the set-up checklist reads it. */
+export const deleteOldEntries: Job = {
+  name: 'sms.deleteOld',
+  cron: '35 19 * * *',
+  async work(ctx) {
+    await ctx.query(sql`delete from sms.link where expires_on < platform.today()`)
+    const deleted = await ctx.query(sql`
+      delete from sms.message where id in (
+        select id from sms.message where at < platform.now() - ${retentionDays}::int * interval '1 day'
+          and id is distinct from (select id from sms.message where template = 'TEST' order by at desc limit 1)
+        limit ${deletedAtOnce}) returning id`)
+    return deleted.length === deletedAtOnce ? 'again' : undefined
+  },
+}

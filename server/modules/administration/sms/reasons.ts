@@ -1,0 +1,74 @@
+/** Why a try ended as it did: each reason has its outcome, and an explanation with the remedy for the administrator. */
+import type { smsOutcomes } from '#contract/administration/sms'
+
+type Entry = readonly [outcome: (typeof smsOutcomes)[number], zh: string, en: string]
+
+const reasons = {
+  accepted: ['ACCEPTED', '服务商已受理，请以手机实际收到为准。', 'The provider accepted it. Check that the phone receives it.'],
+  demo: ['ACCEPTED', '演示环境不实际发送短信。', 'The demo sends no real messages.'],
+  rateLimit: ['RETRY', '发送过于频繁，被服务商限流。请稍后再试。', 'The provider’s rate limit was reached. Try again later.'],
+  providerBusy: ['RETRY', '服务商系统繁忙。请稍后再试。', 'The provider is busy or has a fault. Try again later.'],
+  unreachable: [
+    'RETRY',
+    '无法连接服务商。请核对接口地址，并确认服务器的防火墙允许访问。',
+    'The provider cannot be reached. Check the endpoint and the server’s firewall.',
+  ],
+  noAnswer: [
+    'UNKNOWN',
+    '服务商未及时应答，短信可能已发出。为避免重复，不再重发。',
+    'The provider did not answer in time. The message may have been sent, so it is not sent again.',
+  ],
+  number: ['REFUSED', '号码无效或在服务商黑名单中。请核对号码。', 'The number is invalid or on the provider’s block list. Check it.'],
+  content: [
+    'REFUSED',
+    '短信内容未通过服务商检查。请凭返回码联系服务商。',
+    'The provider rejected the content. Ask the provider about the result code.',
+  ],
+  noTemplate: [
+    'REFUSED',
+    '此类短信未填写模板编号，未发送。请报备模板后填写。',
+    'No template id is set for this kind of message. Register the template and enter its id.',
+  ],
+  rejected: ['REFUSED', '服务商拒绝发送。请凭返回码联系服务商。', 'The provider refused it. Ask the provider about the result code.'],
+  credentials: [
+    'BROKEN',
+    '账号或密钥不正确，或没有发送权限。请核对后重新保存，并确认服务器 IP 已加入白名单。',
+    'The account or secret is wrong or may not send. Enter them again, and check that the server’s IP address is allowed.',
+  ],
+  balance: [
+    'BROKEN',
+    '账户余额或发送额度不足，或服务已停用。请到服务商处充值或调高额度。',
+    'The account is out of credit or quota, or suspended. Top it up or raise the quota at the provider.',
+  ],
+  signature: [
+    'BROKEN',
+    '短信签名不存在或尚未通过审核。请核对签名；审核期间可使用激活码。',
+    'The signature is unknown or not approved yet. Check it; activation codes work in the meantime.',
+  ],
+  template: [
+    'BROKEN',
+    '模板不存在、未通过审核或变量不符。请按模板内容报备，并核对模板编号。',
+    'The template is unknown, not approved or has other variables. Register the exact text and check its id.',
+  ],
+  clock: ['BROKEN', '服务器时间不准，被服务商拒绝。请校准服务器时间。', 'The server’s clock is wrong. Set it right.'],
+  certificate: [
+    'BROKEN',
+    '接口的 HTTPS 证书未通过校验。请向服务商核实证书，并填写或更新证书指纹。',
+    'The endpoint’s certificate was not accepted. Confirm it with the provider, then enter or update its fingerprint.',
+  ],
+  endpoint: [
+    'BROKEN',
+    '该地址不是所选服务商的短信接口，或发生了跳转。请核对接口地址。',
+    'The address is not this provider’s SMS endpoint, or it redirects. Check the endpoint.',
+  ],
+} as const satisfies Record<string, Entry>
+
+export type Reason = keyof typeof reasons
+
+export const outcomeOf = (reason: Reason) => reasons[reason][0]
+
+export const explain = (reason: Reason) => ({ zh: reasons[reason][1], en: reasons[reason][2] })
+
+/** Finds the reason for a provider's result code: the first pattern that matches. */
+export const classify = (patterns: readonly (readonly [RegExp, Reason])[], code: string): Reason =>
+  patterns.find(([pattern]) => pattern.test(code))?.[1] ?? 'rejected'

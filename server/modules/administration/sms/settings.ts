@@ -1,0 +1,83 @@
+/** The provider's settings. They are read from the database for each message, so a change reaches every process at once. */
+import { randomUUID } from 'node:crypto'
+import type { BodyOf } from '#contract/operation'
+import { holds, roleNames } from '#contract/roles'
+import { type putSmsSettings, smsProviders } from '#contract/administration/sms'
+import { type Context, DomainError, type FieldProblem, holdersOf, type Node, put, type Sentence, type Services, sql, tell } from '#platform'
+import { findEndpointProblem } from './endpoint.ts'
+import { providers } from './providers/index.ts'
+import type { Settings } from './providers/provider.ts'
+
+export type Keys = Pick<Services, 'secrets' | 'smsUrl'>
+
+/** What was saved on the console. */
+export async function findSavedSettings(ctx: Context, { secrets }: Pick<Keys, 'secrets'>): Promise<Settings | undefined> {
+  const row = await ctx.find(sql<{ sealed: Buffer }>`select sealed from sms.setting`)
+  return row && (JSON.parse(secrets.open(row.sealed)) as Settings)
+}
+
+/** The settings in force: those of the console, else `SMS_URL`. */
+export async function findSettings(ctx: Context, keys: Keys): Promise<Settings | undefined> {
+  const saved = await findSavedSettings(ctx, keys)
+  if (saved !== undefined || keys.smsUrl === undefined) return saved
+  const empty = { account: '', secret: '', customer: '', region: '', certificateSha256: '', templateIds: {} }
+  return { ...empty, provider: 'GATEWAY', endpoint: keys.smsUrl, signature: '一公里' }
+}
+
+export async function storeSettings(ctx: Context, { secrets }: Keys, settings: Settings, changedAt = ctx.now): Promise<void> {
+  await ctx.query(put('sms.setting', ['id'], { id: true, sealed: secrets.seal(JSON.stringify(settings)), changedAt }))
+}
+
+function listProblems(settings: Settings): FieldProblem[] {
+  const { required, needsTemplates } = providers[settings.provider]
+  const missing = { zh: '所选服务商需要填写此项。', en: 'This provider needs this field.' }
+  const problems: Record<string, Sentence | undefined> = {
+    endpoint: findEndpointProblem(settings.endpoint),
+    ...Object.fromEntries(required.filter((field) => settings[field] === '').map((field) => [field, missing])),
+  }
+  if (/[【】]/.test(settings.signature)) problems['signature'] = { zh: '签名不用带【】。', en: 'Enter the signature without brackets.' }
+  if (settings.certificateSha256 !== '' && !/^https:/i.test(settings.endpoint))
+    problems['certificateSha256'] = { zh: '只有 https 地址才能填写证书指纹。', en: 'A fingerprint needs an https endpoint.' }
+  if (needsTemplates && !settings.templateIds.CODE)
+    problems['templateIds.CODE'] = { zh: '请填写登录验证码的模板编号。', en: 'Enter the template id of the sign-in code.' }
+  return Object.entries(problems).flatMap(([field, message]) => (message === undefined ? [] : [{ path: `body.${field}`, message }]))
+}
+
+/** The holder of the gateway can read sign-in codes, so no change goes unnoticed: it is audited, and the other guardians are notified. */
+async function announceChange(ctx: Context, top: Node, operation: string, change: Sentence): Promise<void> {
+  ctx.audit({ operation, county: top.county, subjectId: top.id, rows: 1 })
+  const guardians = await holdersOf(ctx, top.id, [...roleNames.filter((role) => holds(role, 'manage:installation', true)), 'AUDITOR'])
+  const { id, name } = ctx.account
+  await tell(
+    ctx,
+    guardians.filter((accountId) => accountId !== id),
+    {
+      kind: 'sms.settings',
+      title: { zh: '短信设置已变更', en: 'The SMS settings were changed' },
+      body: { zh: `${name}${change.zh}。如有疑问，请立即核实。`, en: `${name} ${change.en}. If this is unexpected, check it now.` },
+      because: { zh: '短信通道可以读取登录验证码。', en: 'The SMS gateway can read sign-in codes.' },
+      href: '/console/sms',
+      once: `sms.settings:${randomUUID()}`,
+    },
+  )
+}
+
+/** The stored secret is kept only for the same provider, endpoint and account, so it cannot be sent elsewhere. @throws DomainError INVALID */
+export async function saveSettings(ctx: Context, keys: Keys, top: Node, input: BodyOf<typeof putSmsSettings>): Promise<void> {
+  const before = await findSavedSettings(ctx, keys)
+  const isSameAccount = (['provider', 'endpoint', 'account', 'certificateSha256'] as const).every(
+    (field) => before?.[field] === input[field],
+  )
+  const settings = { ...input, secret: input.secret ?? (isSameAccount ? (before?.secret ?? '') : '') }
+  const fields = listProblems(settings)
+  if (fields.length > 0) throw new DomainError('INVALID', { fields })
+  await storeSettings(ctx, keys, settings)
+  const [{ zh, en }, { host }] = [smsProviders.words[settings.provider], new URL(settings.endpoint)]
+  await announceChange(ctx, top, 'sms.putSettings', { zh: `将短信通道设为${zh}（${host}）`, en: `set the gateway to ${en} (${host})` })
+}
+
+/** `SMS_URL` applies again, if the operator has set it. */
+export async function removeSettings(ctx: Context, top: Node): Promise<void> {
+  if ((await ctx.find(sql`delete from sms.setting returning id`)) === undefined) return
+  await announceChange(ctx, top, 'sms.removeSettings', { zh: '清除了短信设置', en: 'removed the SMS settings' })
+}

@@ -1,0 +1,157 @@
+/** 述职评议 from the plan to the result, by HTTP. The secrecy of the box itself is tested with the reviews. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/appraisal/appraisals'
+import { listMyTasks } from '#contract/portal/tasks'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { setSeats } from '#modules/directory/organisations'
+import { insert, sql } from '#platform'
+import { voteOnSecretaries } from '../../../../test/appraisal.ts'
+import { plantAssessment, tablesShownIn } from '../../../../test/assessment.ts'
+
+let home: OpenTestHouse
+let office: Person
+let secretaries: Person[]
+let voters: Person[]
+let params: { organisationId: string; assessmentId: string }
+let mine: { organisationId: string; year: string }
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  const town = home.node('甲镇党委')
+  office = await home.signIn('COMMITTEE_ADMIN', town)
+  const people = (branch: string, ids: string[]) => Promise.all(ids.map((memberId) => home.signIn('MEMBER', branch, { memberId })))
+  const [first, ...others] = await people('甲村党支部', await home.addMembers('甲村党支部', 8))
+  secretaries = [first ?? office, ...(await people('乙村党支部', await home.addMembers('乙村党支部', 1)))]
+  voters = others
+  const { assessmentId } = await home.inside(async (ctx) => {
+    const planted = await plantAssessment(ctx, town, home.node('甲村党支部'), [])
+    const { id: unitId, name: unitName, path } = home.node('乙村党支部')
+    await ctx.query(
+      insert('assessments.session', {
+        county: town.county,
+        id: randomUUID(),
+        assessmentId: planted.assessmentId,
+        unitId,
+        unitName,
+        path,
+        areaCode: '9',
+      }),
+    )
+    for (const [n, name] of ['甲村党支部', '乙村党支部'].entries()) {
+      const organisationId = home.node(name).id
+      await ctx.query(
+        sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${organisationId}, 1, '2024-01-01', '2099-01-01')`,
+      )
+      const seat = {
+        role: '书记',
+        memberId: secretaries[n]?.memberId ?? '',
+        name: `书记${n}`,
+        from: '2024-01-01',
+        until: null,
+        source: 'ELECTED',
+      } as const
+      await setSeats(ctx, [{ organisationId, seats: [seat] }])
+    }
+    return planted
+  })
+  params = { organisationId: town.id, assessmentId }
+  mine = { organisationId: town.id, year: '2025' }
+})
+afterAll(() => home.close())
+
+const tasksOf = async (person: Person) =>
+  (await person.call(listMyTasks)).items.flatMap(({ kind }) => /^assessments\.appraisal\.(.*)/.exec(kind)?.[1] ?? [])
+const plan = (people: Person[], version?: number) => ({
+  params,
+  body: { focus: '抓党建促公路养护', meetsOn: '2026-01-12', voterIds: people.map(({ memberId }) => memberId), version },
+})
+const none = { GOOD: 0, FAIRLY_GOOD: 0, AVERAGE: 0, POOR: 0 }
+
+test('before: the secretaries are called, write only their own words, and do not vote; fewer than five voters open no ballot', async () => {
+  const [one = office] = secretaries
+  const planned = await office.call(contract.putAppraisal, plan([...secretaries, ...voters.slice(0, 4)]))
+  expect(planned).toMatchObject({ state: 'BEFORE', reports: [{ name: '书记0' }, { name: '书记1' }], voters: { length: 4 } })
+  expect(await office.call(contract.putAppraisal, plan([...secretaries, ...voters.slice(0, 4)]))).toEqual(planned)
+  expect(await office.refusal(contract.moveAppraisal, { params, body: { to: 'DURING' } })).toMatchObject({ code: 'TOO_FEW_VOTERS' })
+  expect(await tasksOf(one)).toEqual(['write'])
+  await one.call(contract.putMyWords, { params: mine, body: { words: '问题：党课少。' } })
+  expect(await tasksOf(one)).toEqual([])
+  const [stranger = ''] = await home.addMembers('丙村党支部', 1)
+  const refused = await office.refusal(contract.putAppraisal, { params, body: { ...plan([], 1).body, voterIds: [stranger] } })
+  expect(refused).toMatchObject({ code: 'INVALID' })
+  await office.call(contract.putAppraisal, plan(voters, planned.version))
+  expect(await voters[0]?.call(contract.getMyAppraisal, { params: mine })).toMatchObject({ heard: [], ballot: 'NONE', report: null })
+  expect(await office.refusal(contract.getMyAppraisal, { params: mine })).toMatchObject({ code: 'NOT_FOUND' })
+})
+
+test('before: a secretary chooses no voters, under whatever account, and no ballot opens once the assessment is closed', async () => {
+  const setState = (state: string) => home.inside((ctx) => ctx.query(sql`update assessments.assessment set state = ${state}`))
+  await home.inside((ctx) => ctx.query(sql`update platform.account set name = '书记0' where id = ${secretaries[0]?.accountId}`))
+  const twin = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '书记0' })
+  await home.inside((ctx) => ctx.query(sql`update platform.account set subject_id = null where id = ${twin.accountId}`))
+  expect(await twin.ask(contract.putAppraisal, plan(voters, 2))).toMatchObject({ body: { code: 'SAME_PERSON' } })
+  await setState('CLOSED')
+  expect(await office.ask(contract.moveAppraisal, { params, body: { to: 'DURING' } })).toMatchObject({ body: { code: 'WRONG_STATE' } })
+  await setState('PUBLISHED')
+})
+
+test('during: one ballot each; four are not counted; after the count only sums of five or more are kept', async () => {
+  const [one = office, two = office] = secretaries
+  await office.call(contract.moveAppraisal, { params, body: { to: 'DURING' } })
+  expect(await one.refusal(contract.putMyWords, { params: mine, body: { words: '改' } })).toMatchObject({ code: 'WRONG_STATE' })
+  expect((await voters[0]?.call(contract.getMyAppraisal, { params: mine }))?.heard).toMatchObject([
+    { words: '问题：党课少。' },
+    { words: '' },
+  ])
+  const vote = (voter: Person, n: number) =>
+    voteOnSecretaries(voter, home.stranger, mine, [
+      { memberId: one.memberId, grade: n < 3 ? 'GOOD' : 'AVERAGE' },
+      ...(n < 2 ? [{ memberId: two.memberId, grade: 'POOR' as const }] : []),
+    ])
+  await expect(vote(one, 0)).rejects.toThrow('NOT_FOUND')
+  expect(await tasksOf(voters[0] ?? office)).toEqual(['vote'])
+  for (const [n, voter] of voters.slice(0, 4).entries()) await vote(voter, n)
+  expect(await tasksOf(voters[0] ?? office)).toEqual([])
+  await expect(vote(voters[0] ?? office, 0)).rejects.toThrow('TOKEN_TAKEN')
+  expect(await office.refusal(contract.moveAppraisal, { params, body: { to: 'AFTER' } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
+  await vote(voters[4] ?? office, 4)
+  const paper = (count: number) => secretaries.map(({ memberId }) => ({ memberId, votes: { ...none, FAIRLY_GOOD: count } }))
+  const tooMany = await office.refusal(contract.moveAppraisal, { params, body: { to: 'AFTER', paper: paper(3) } })
+  expect(tooMany).toMatchObject({ code: 'VOTES_DO_NOT_ADD_UP' })
+  // Good ballots are counted whatever is asked.
+  const counted = await office.call(contract.moveAppraisal, { params, body: { to: 'AFTER', paper: paper(2), withoutPhones: true } })
+  expect(counted).toMatchObject({ ballots: 5, reports: [{ votes: { GOOD: 3, FAIRLY_GOOD: 2, AVERAGE: 2, POOR: 0 } }, { votes: null }] })
+  await expect(vote(voters[5] ?? office, 5)).rejects.toThrow('NOT_FOUND')
+})
+
+test('after: nobody grades themselves, and each is told their own when all have a comment and a band', async () => {
+  const [one = office] = secretaries
+  const { appraisal } = await office.call(contract.getAppraisal, { params })
+  const grade = (n: number) => ({
+    params: { ...params, secretaryId: secretaries[n]?.memberId ?? '' },
+    body: { remark: '', comment: '党课要补上。', band: 'FAIRLY_GOOD' as const, version: appraisal?.reports[n]?.version ?? 0 },
+  })
+  const town = home.node('甲镇党委')
+  const atOffice = one.as(
+    await home.inside((ctx) =>
+      home.house.services.identity.putPost(ctx, { accountId: one.accountId, role: 'COMMITTEE_ADMIN', nodeId: town.id }),
+    ),
+  )
+  home.house.services.forget()
+  expect(await atOffice.refusal(contract.putComment, grade(0))).toMatchObject({ code: 'SAME_PERSON' })
+  await office.call(contract.putComment, grade(0))
+  expect((await atOffice.call(contract.getAppraisal, { params })).appraisal?.reports[0]).toMatchObject({ band: null, votes: null })
+  expect((await one.call(contract.getMyAppraisal, { params: mine })).report).toMatchObject({ band: null, comment: '', votes: null })
+  expect(await office.refusal(contract.moveAppraisal, { params, body: { to: 'TOLD' } })).toMatchObject({ code: 'WRONG_STATE' })
+  expect(await tasksOf(office)).toEqual(['AFTER'])
+  await office.call(contract.putComment, grade(1))
+  await office.call(contract.moveAppraisal, { params, body: { to: 'TOLD' } })
+  expect(await tasksOf(office)).toEqual([])
+  expect(await one.call(contract.getMyAppraisal, { params: mine })).toMatchObject({
+    heard: [],
+    report: { band: 'FAIRLY_GOOD', votes: { GOOD: 3 } },
+  })
+  expect(await voters[0]?.call(contract.getMyAppraisal, { params: mine })).toMatchObject({ heard: [], report: null, ballot: 'CAST' })
+  expect(await tablesShownIn(home, home.node('甲村党支部').path), 'the unit reads no votes').toEqual(['session'])
+})

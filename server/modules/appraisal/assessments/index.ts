@@ -1,0 +1,48 @@
+/** Assessments 年终考核: a scheme, panels, sessions by video, results. */
+import { consequences } from '#modules/core/cases'
+import { followingMoves } from '#modules/directory/organisations'
+import { provideCalendarEntries } from '#modules/portal/papers'
+import type { Module } from '#platform'
+import { roomKinds } from '#modules/core/rooms'
+import { ofAppeals } from './results/appeal.ts'
+import { appraisalRoutes } from './appraisal/routes.ts'
+import { appraisalTasks } from './appraisal/tasks.ts'
+import { ofMending } from './results/rectification.ts'
+import { remindJob } from './panels/announce.ts'
+import { calendarEntries } from './panels/mine.ts'
+import { panelRoutes } from './panels/routes.ts'
+import { panelTasks } from './panels/tasks.ts'
+import { resultRoutes } from './results/routes.ts'
+import { resultTasks } from './results/tasks.ts'
+import { schemeTasks } from './scheme/comments.ts'
+import { routes } from './routes.ts'
+import { schemeRoutes } from './scheme/routes.ts'
+import { seed } from './demo/seed.ts'
+import { ofSessions } from './sessions/room.ts'
+import { sessionRoutes } from './sessions/routes.ts'
+import { sessionTasks } from './sessions/tasks.ts'
+import { tables, withPath } from './tables.ts'
+
+export const assessments: Module = {
+  name: 'assessments',
+  tables,
+  handlers: (services) => [
+    ...routes(),
+    ...schemeRoutes(),
+    ...panelRoutes(services),
+    ...sessionRoutes(services),
+    ...resultRoutes(services),
+    ...appraisalRoutes(services),
+  ],
+  tasks: async (ctx) =>
+    (await Promise.all([schemeTasks(ctx), panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
+  provides() {
+    provideCalendarEntries(calendarEntries)
+    roomKinds.set('session', ofSessions)
+    consequences.set('assessment-appeal', ofAppeals)
+    consequences.set('assessment-mending', ofMending)
+  },
+  jobs: () => [remindJob],
+  projections: [followingMoves('assessments', withPath)],
+  seed,
+}

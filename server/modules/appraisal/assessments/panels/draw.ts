@@ -1,0 +1,84 @@
+/** The draw 抽签. The server makes the seed, so nobody chooses it; every draw stays on record, and all are published with the schedule. */
+import { hash, randomBytes } from 'node:crypto'
+import type { z } from 'zod'
+import type { BodyOf } from '#contract/operation'
+import { type Draw as Shown, expertFields, type putDraw } from '#contract/appraisal/panels'
+import { cannot, type Context, DomainError, insert, relation, sql, wrong } from '#platform'
+import { count, drawPanels } from '#rules'
+import { type Assessment, officeOf, whenOf } from '../read.ts'
+import { inLot, mustBeOpen, of, poolOf } from './pool.ts'
+import { holdUnits } from './units.ts'
+
+type Draw = Omit<z.output<typeof Shown>, 'seedHash' | 'published'> &
+  NonNullable<z.output<typeof Shown>['published']> & { isPublished: boolean }
+
+export const newSeed = (): string => randomBytes(16).toString('hex')
+
+/** The one that holds first. */
+export const drawsOf = (ctx: Context, assessment: Assessment): Promise<Draw[]> =>
+  ctx.query(
+    sql<Draw>`select id, turn, at, by_name, reason, asked, panels, is_published from assessments.draw where ${of(assessment)} order by turn desc`,
+  )
+
+export const presentDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.output<typeof Shown> => ({
+  ...rest,
+  seedHash: hash('sha256', asked.seed),
+  published: isPublished ? { asked, panels } : null,
+})
+
+/** Whoever has the first seat chairs. @throws DomainError WRONG_STATE, ID_TAKEN, INVALID, NO_DRAW */
+export async function draw(ctx: Context, assessment: Assessment, id: string, { panels, size, fields, reason }: BodyOf<typeof putDraw>) {
+  const { county, id: assessmentId, state } = assessment
+  const before = await drawsOf(ctx, assessment)
+  const seats = Array.from({ length: size }, (_, n) => fields[n] ?? null)
+  const same = before.find((each) => each.id === id)
+  if (same?.asked.panels === panels && String(same.asked.seats) === String(seats)) return
+  if ((await ctx.find(sql`select from assessments.draw where county = ${county} and id = ${id}`)) !== undefined)
+    throw new DomainError('ID_TAKEN')
+  mustBeOpen(assessment)
+  const units = await holdUnits(ctx, assessment)
+  if (state === 'DRAFT' || state === 'CONSULTING')
+    throw cannot(
+      'WRONG_STATE',
+      '方案发布以后才能抽签：那时参加考核的单位才定下来。',
+      'Publish the scheme first: only then are the units settled.',
+    )
+  if (units.some((unit) => unit.startsAt !== null || unit.state !== 'WAITING'))
+    throw cannot(
+      'WRONG_STATE',
+      '日程已经发出，不能整个重抽。有人要回避或不能参加的，登记以后只补抽那个席位。',
+      'The schedule is announced, so the panels stay. Note who must stand aside or cannot come: that seat alone is drawn again.',
+    )
+  const least = count('ASSESS-PANEL', 'min', whenOf(assessment))
+  if (size < least) throw wrong('INVALID', 'body.size', `每组至少${least}人。`, `A panel has at least ${least} members.`)
+  if (fields.length > size)
+    throw wrong('INVALID', 'body.fields', `每组${size}人，最多要求${size}项专长。`, `A panel of ${size} has no more than ${size} fields.`)
+  if (before.length > 0 && reason.trim() === '')
+    throw wrong('INVALID', 'body.reason', '重抽要写明原因，会和抽签一起公布。', 'Say why you draw again; it is published with the draw.')
+  const pool = (await poolOf(ctx, assessment)).filter((expert) => expert.state !== 'LEFT')
+  const asked = {
+    seed: newSeed(),
+    experts: pool.map(inLot),
+    units: units.map(({ unitId, unitName }) => ({ id: unitId, name: unitName })),
+    panels,
+    seats,
+  }
+  const drawn = drawPanels(asked, expertFields.words)
+  if ('obstacle' in drawn) throw new DomainError('NO_DRAW', { sentence: drawn.sentence })
+  const given = units.map((unit) => ({ ...unit, panel: drawn.panels.findIndex((panel) => panel.units.includes(unit.unitId)) + 1 }))
+  const seated = given.flatMap(({ id: sessionId, path, panel }) =>
+    (drawn.panels[panel - 1]?.experts ?? []).map((accountId, n) => {
+      return { county, sessionId, accountId, path, name: pool.find((each) => each.accountId === accountId)?.name, chairs: n === 0 }
+    }),
+  )
+  const numbered = given.map((unit) => ({ id: unit.id, panel: unit.panel }))
+  await ctx.query(sql`delete from assessments.seat where county = ${county} and session_id = any(${units.map((unit) => unit.id)}::uuid[])`)
+  await ctx.query(insert('assessments.seat', seated))
+  await ctx.query(sql`
+    update assessments.session s set panel = n.panel, version = s.version + 1 from ${relation('assessments.session', numbered)} n
+    where s.county = ${county} and s.id = n.id`)
+  await ctx.query(sql`update assessments.plan set placed = '[]' where ${of(assessment)}`)
+  const record = { turn: before.length + 1, asked, panels: drawn.panels, reason: reason.trim(), byName: ctx.account.name, at: ctx.now }
+  await ctx.query(insert('assessments.draw', { county, id, assessmentId, ...record }))
+  ctx.happened('assessments.panels.drawn', officeOf(assessment), assessmentId, { person: null })
+}

@@ -1,0 +1,160 @@
+/** What an expert and a unit were told, and what they answer: on their page, and in their private calendar. */
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/appraisal/panels'
+import { holds, type Permission } from '#contract/roles'
+import type { CalendarEntry } from '#modules/portal/papers'
+import { cannot, type Context, DomainError, type Post, sql, tell, update } from '#platform'
+import { type Assessment, assessmentOf, getAssessment, isVoid } from '../read.ts'
+import { drawsOf, presentDraw } from './draw.ts'
+import { findPlan } from './plan.ts'
+import { poolOf } from './pool.ts'
+import { appointmentOf, inTime, listUnits, momentInWords, peopleOfOffice, sits, type Unit, unitsOf } from './units.ts'
+
+type Mine = ReturnsOf<typeof contract.listMyAssessing>
+
+/** Does the work in each post of the caller that may this, one after the other. */
+async function inPosts<T>(ctx: Context, permission: Permission, work: (part: Context, post: Post) => Promise<T[]>): Promise<T[]> {
+  const found: T[] = []
+  const posts = new Map(ctx.account.posts.filter(({ role }) => holds(role, permission, true)).map((post) => [post.node.id, post]))
+  for (const post of posts.values()) found.push(...(await ctx.as({ ...ctx.caller, post }, (part) => work(part, post))))
+  return found
+}
+
+/** The assessments of this post's organisation in whose pool the caller is. */
+export const invitedTo = (ctx: Context, { node }: Post) =>
+  ctx.query(sql<Assessment & { answer: string; invitedAt: string }>`
+    select a.*, e.state as answer, e.invited_at from assessments.assessment a
+    join assessments.expert e on e.county = a.county and e.assessment_id = a.id and e.account_id = ${ctx.account.id}
+    where a.county = ${node.county} and a.organisation_id = ${node.id} and a.state <> 'CLOSED' order by a.year desc`)
+
+/** The announced sessions of this post's unit. */
+export const appointedTo = (ctx: Context, { node }: Post): Promise<Unit[]> =>
+  listUnits(
+    ctx,
+    sql`unit_id = ${node.id} and starts_at is not null and not ${isVoid}
+      and exists (select from assessments.assessment a where a.county = s.county and a.id = s.assessment_id and a.state <> 'CLOSED')`,
+  )
+
+async function headOf(ctx: Context, assessment: Assessment, post: Post) {
+  const { id: assessmentId, title, organisationId, organisationName, state } = assessment
+  const [plan, draws] = await Promise.all([findPlan(ctx, assessment), drawsOf(ctx, assessment)])
+  return {
+    assessmentId,
+    title,
+    organisationId,
+    organisationName,
+    state,
+    postId: post.id,
+    days: plan?.frame.days ?? [],
+    draws: draws.map(presentDraw),
+  }
+}
+
+export async function listMine(ctx: Context): Promise<Mine> {
+  const invitations = await inPosts(ctx, 'score:assessment', async (part, post) => {
+    const found: Mine['invitations'] = []
+    for (const assessment of await invitedTo(part, post)) {
+      const [units, pool, head] = await Promise.all([unitsOf(part, assessment), poolOf(part, assessment), headOf(part, assessment, post)])
+      const appointments = inTime(units.filter((unit) => sits(unit, ctx.account.id)))
+      for (const { postId: _post, ...expert } of pool.filter(({ accountId }) => accountId === ctx.account.id))
+        found.push({ ...head, expert, appointments, units: units.map(({ unitId, unitName }) => ({ unitId, name: unitName })) })
+    }
+    return found
+  })
+  const appointments = await inPosts(ctx, 'answer:assessment', async (part, post) => {
+    const found: Mine['appointments'] = []
+    for (const unit of await appointedTo(part, post)) {
+      const head = await headOf(part, await assessmentOf(part, unit), post)
+      found.push(
+        ...appointmentOf(unit).map((appointment) => ({ ...head, appointment, confirmed: unit.isConfirmed, cannot: cannotCome(unit) })),
+      )
+    }
+    return found
+  })
+  return { invitations, appointments }
+}
+
+/** Has the unit said, or the office noted, that it cannot be there at its time? */
+export const cannotCome = (unit: Unit): boolean =>
+  appointmentOf(unit).some(({ talkStart, end }) =>
+    unit.away.some(({ from, until }) => Date.parse(from) < Date.parse(end) && Date.parse(talkStart) < Date.parse(until)),
+  )
+
+/** Does the work in the caller's post as an expert of this assessment, which is held meanwhile. @throws DomainError NOT_FOUND */
+export async function asExpert(ctx: Context, id: string, work: (part: Context, assessment: Assessment) => Promise<unknown>): Promise<void> {
+  const done = await inPosts(ctx, 'score:assessment', async (part, post) =>
+    (await invitedTo(part, post)).some((each) => each.id === id)
+      ? [await work(part, await getAssessment(part, post.node, id, { lock: true }))]
+      : [],
+  )
+  if (done.length === 0) throw new DomainError('NOT_FOUND')
+}
+
+/** A unit may say so often that it cannot come; then people should talk. */
+const mostRefusals = 5
+
+/** “We cannot” makes the schedule clash, which the office finds on its 今天. @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION */
+export async function answerAppointment(
+  ctx: Context,
+  id: string,
+  { start, comes }: BodyOf<typeof contract.answerAppointment>,
+): Promise<void> {
+  const done = await inPosts(ctx, 'answer:assessment', async (part, post) => {
+    await part.query(sql`select from assessments.session where unit_id = ${post.node.id} and id = ${id} for no key update`)
+    const unit = (await appointedTo(part, post)).find((each) => each.id === id)
+    const [appointment] = unit === undefined ? [] : appointmentOf(unit)
+    if (unit === undefined || appointment === undefined) return []
+    const { talkStart, end, unitName } = appointment
+    if (Date.parse(start) !== Date.parse(appointment.start))
+      throw cannot('STALE_VERSION', '时间刚刚改过，请看了新的时间再答复。', 'The time has just changed: look at the new one, then answer.')
+    if (unit.state !== 'WAITING') throw cannot('WRONG_STATE', '考核已经开始，不用再答复。', 'The session has begun: no answer is needed.')
+    if (comes ? unit.isConfirmed && !cannotCome(unit) : cannotCome(unit)) return [unit]
+    if (!comes && unit.away.length >= mostRefusals)
+      throw cannot(
+        'WRONG_STATE',
+        '已经改过好几次了，请直接和组织考核的同志商量。',
+        'It was moved several times: please talk to those who assess.',
+      )
+    const others = unit.away.filter((span) => !cannotCome({ ...unit, away: [span] }))
+    const away = comes ? others : [...others, { from: talkStart, until: end }]
+    await part.query(update('assessments.session', { county: unit.county, id }, { isConfirmed: comes, away }))
+    part.happened('assessments.appointment.answered', post.node, id, { person: null, data: { comes } })
+    if (comes) return [unit]
+    const assessment = await assessmentOf(part, unit)
+    const { zh, en } = momentInWords(talkStart)
+    await tell(part, await peopleOfOffice(part, assessment), {
+      kind: 'assessments.schedule',
+      title: { zh: `${unitName}${zh}不能参加考核`, en: `${unitName} cannot be there on ${en}` },
+      body: { zh: '请另排一个时间。', en: 'Find another time.' },
+      because: { zh: `您在组织${assessment.title}。`, en: `You run ${assessment.title}.` },
+      href: `/console/schedule?assessment=${assessment.id}`,
+      once: `assessments.cannotCome:${id}:${talkStart}`,
+    })
+    return [unit]
+  })
+  if (done.length === 0) throw new DomainError('NOT_FOUND')
+}
+
+/** For the private calendar: an expert is there from the reading on, a unit for the talk. */
+export async function calendarEntries(ctx: Context): Promise<CalendarEntry[]> {
+  const revisionOf = ({ version, announcedAt, startsAt }: Unit) => ({ number: version, at: new Date(announcedAt ?? startsAt ?? 0) })
+  const asPanel = await inPosts(ctx, 'score:assessment', async (part, post) => {
+    const ids = (await invitedTo(part, post)).map(({ id }) => id)
+    const units = await listUnits(part, sql`county = ${post.node.county} and assessment_id = any(${ids}::uuid[]) and not ${isVoid}`)
+    return units
+      .filter((unit) => sits(unit, ctx.account.id))
+      .flatMap((unit) =>
+        appointmentOf(unit).map(({ start, end, room }) => {
+          return { id: unit.id, start, end, title: `考核${unit.unitName}`, place: `${room}号考核室`, revision: revisionOf(unit) }
+        }),
+      )
+  })
+  const asUnit = await inPosts(ctx, 'answer:assessment', async (part, post) =>
+    (await appointedTo(part, post)).flatMap((unit) =>
+      appointmentOf(unit).map(({ talkStart, end }) => {
+        return { id: unit.id, start: talkStart, end, title: `${unit.unitName}年终考核`, place: '视频连线', revision: revisionOf(unit) }
+      }),
+    ),
+  )
+  return [...asPanel, ...asUnit]
+}

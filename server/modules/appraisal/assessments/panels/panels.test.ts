@@ -1,0 +1,342 @@
+/**
+ * From the invitation to the morning of the sessions, in one story: four units, two panels of three. Each test goes on where the last one ended.
+ * Seen to fail: without merged predecessors, with the seed shown before the announcement, and with a replacement taken from another panel.
+ */
+import { hash, randomBytes, randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putMember } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import * as contract from '#contract/appraisal/panels'
+import { putFeed, readFeed } from '#contract/portal/papers'
+import { putEntries, putEntry } from '#contract/directory/registers'
+import { listMyTasks } from '#contract/portal/tasks'
+import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#test-app'
+import { carryOutChange } from '#modules/directory/organisations'
+import { inNameOf, insert, setClock, sql, transact } from '#platform'
+import { addDays, dayOf, drawPanels as repeat, drawReplacement, momentOn } from '#rules'
+import { plainScheme } from '../../../../test/assessment.ts'
+import { memberBody } from '../../../../test/membership.ts'
+import {
+  asExpert,
+  bureauDay,
+  drawPanels,
+  inviteMembers,
+  nextWorkingDay,
+  type OfAssessment,
+  readPanels,
+  scheduleAndAnnounce,
+} from '../../../../test/panels.ts'
+import { doWhole } from '../../../../test/passTime.ts'
+import { readPdf } from '../../../../test/pdf.ts'
+import { getSession, scoresThatCount } from '../read.ts'
+
+const county = '530102'
+const unitNames = ['东局', '南局', '西局', '北局']
+const tree: Planted[] = [
+  { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
+  { name: '党校', kind: 'BRANCH', above: '省委', county: '530112' },
+  { name: '公路局', kind: 'GRASSROOTS_COMMITTEE', above: '省委', county },
+  ...['机关', '旧局', ...unitNames].map((name): Planted => ({ name, kind: 'BRANCH', above: '公路局', county })),
+]
+
+let home: OpenTestHouse
+let office: Person
+let params: OfAssessment
+const people = new Map<string, Person>()
+const day = nextWorkingDay(nextWorkingDay())
+const { frame: whole, former } = bureauDay(day)
+const frame = { ...whole, rooms: 2 }
+const at = (clock: string) => new Date(momentOn(day, clock)).toISOString()
+
+function the<T>(found: T | undefined | null): T {
+  if (found === undefined || found === null) throw new Error('it is not there')
+  return found
+}
+const person = (name: string) => the(people.get(name))
+const panels = () => readPanels(office, params)
+const unit = async (name: string) => the((await panels()).units.find((each) => each.name === name))
+const sitting = async (name: string) => (await unit(name)).seats.filter(({ recused }) => !recused)
+const tasksOf = async (who: Person) => (await who.call(listMyTasks)).items.filter(({ key }) => key.startsWith('assessments.panels'))
+const kindsOf = async (who: Person) => (await tasksOf(who)).map(({ kind }) => kind.slice('assessments.'.length))
+const noticesOf = async (who: Person, kind: string) => (await who.call(listNotifications)).items.filter((each) => each.kind === kind)
+const solve = (more = {}) => office.call(contract.putSchedule, { params, body: { frame: { ...frame, ...more }, former } })
+const announce = () => office.call(contract.announceSchedule, { params, body: {} })
+
+async function enter(name: string, branch: string): Promise<string> {
+  const memberId = randomUUID()
+  await person(branch).call(putMember, { params: { organisationId: home.node(branch).id, memberId }, body: memberBody({ name }) })
+  people.set(name, await home.signIn('MEMBER', branch, { name, memberId }))
+  return memberId
+}
+
+beforeAll(async () => {
+  home = await openTestHouse(tree)
+  office = await home.signIn('COMMITTEE_ADMIN', '公路局', { name: '何主任' })
+  for (const name of ['党校', '机关', ...unitNames]) people.set(name, await home.signIn('BRANCH_SECRETARY', name))
+  const { id: organisationId, path } = home.node('公路局')
+  params = { organisationId, assessmentId: randomUUID() }
+  const of = { county, assessmentId: params.assessmentId, areaCode: `${county}000000` }
+  const sessions = unitNames.map((unitName) => ({
+    ...of,
+    id: randomUUID(),
+    unitId: home.node(unitName).id,
+    unitName,
+    path: home.node(unitName).path,
+  }))
+  const what = { organisationId, organisationName: '公路局', path, year: 2025, title: '年终考核', state: 'PUBLISHED', scheme: plainScheme }
+  await home.inside(async (ctx) => {
+    await ctx.query(insert('assessments.assessment', { county, id: params.assessmentId, ...what }))
+    await ctx.query(insert('assessments.session', sessions))
+  })
+})
+afterAll(() => home.close())
+
+test('members are invited, have it on their 今天 and get the post; own unit and a post at a merged predecessor are found, kin is declared', async () => {
+  expect(await kindsOf(office)).toEqual(['invite'])
+  const ids = [await enter('赵一', '东局')]
+  for (const name of ['钱二', '孙三', '李四', '周五']) ids.push(await enter(name, '机关'))
+  await home.inside(async (ctx) => {
+    const post = { accountId: person('钱二').accountId, nodeId: home.node('旧局').id, from: '2015-01-01', until: '2018-12-31' }
+    await home.house.services.identity.putPost(ctx, { ...post, role: 'BRANCH_SECRETARY' })
+    const paper = { documentNo: '1号', decidedOn: '2025-09-01', effectiveOn: '2025-09-01', note: '' }
+    const merge = { ...paper, change: { kind: 'MERGE', into: home.node('南局').id } } as const
+    const by = inNameOf(
+      { id: office.accountId },
+      { id: office.postId, role: 'ORG_DEPARTMENT', node: home.node('省委'), from: '', until: null },
+    )
+    await ctx.as(by, (part) => carryOutChange(part, home.node('旧局'), randomUUID(), merge))
+  })
+  await inviteMembers(office, params, ids)
+  await inviteMembers(office, params, ids)
+  expect(await noticesOf(person('孙三'), 'assessments.invited')).toHaveLength(1)
+  expect(await tasksOf(person('孙三'))).toMatchObject([{ title: { zh: '邀请您担任年终考核的专家' }, href: '/assessing' }])
+  const mine = { assessmentId: params.assessmentId }
+  await person('孙三').call(contract.declareMyConflict, { params: { ...mine, unitId: home.node('西局').id }, body: { ground: 'KIN' } })
+  await person('孙三').call(contract.answerAsExpert, { params: mine, body: { takesPart: true } })
+  expect(await tasksOf(person('孙三'))).toEqual([])
+  expect(Object.fromEntries((await panels()).experts.map(({ name, conflicts }) => [name, conflicts]))).toEqual({
+    赵一: [{ unitId: home.node('东局').id, ground: 'SAME_UNIT', byName: null }],
+    钱二: [{ unitId: home.node('南局').id, ground: 'FORMER_POST', byName: null }],
+    孙三: [{ unitId: home.node('西局').id, ground: 'KIN', byName: '孙三' }],
+    李四: [],
+    周五: [],
+  })
+  expect((await person('东局').refusal(contract.answerAsExpert, { params: mine, body: { takesPart: true } })).status).toBe(404)
+  expect((await (await asExpert(person('李四'))).refusal(contract.getPanels, { params })).status).toBe(403)
+})
+
+test('too few experts are said in a sentence; somebody from outside comes by the register alone, under their own name', async () => {
+  const draw = { params: { ...params, drawId: randomUUID() }, body: { panels: 2, size: 3 } }
+  expect((await office.refusal(contract.putDraw, draw)).detail).toBe('2个组共要6位专家，现有5位。请再邀请至少1位，或者降低要求。')
+  const memberId = await enter('吴六', '党校')
+  const invitation = { params, body: { experts: [{ memberId, fields: ['PARTY' as const] }] } }
+  expect((await office.refusal(contract.inviteExperts, invitation)).fields).toMatchObject([{ path: 'body.experts.0.memberId' }])
+  const province = await home.signIn('ORG_DEPARTMENT', '省委')
+  const register = { organisationId: home.node('省委').id, register: 'experts' }
+  const [entry, said] = [
+    { ...register, entryId: randomUUID() },
+    { name: '吴六', unit: '党校教授', field: ['PARTY'] },
+  ]
+  await province.call(putEntry, { params: entry, body: { answers: { ...said, member: { memberId, name: '别人' } }, until: null } })
+  expect((await office.refusal(contract.inviteExperts, invitation)).code).toBe('INVALID')
+  await province.call(putEntry, {
+    params: entry,
+    body: { answers: { ...said, member: { memberId, name: '吴六' } }, until: null, version: 0 },
+  })
+  // Through Excel and back it is the same person.
+  const sheet = { trial: false, asks: [...Object.keys(said), 'member'], rows: [{ answers: { ...said, member: '吴六' }, unit: '' }] }
+  expect((await province.call(putEntries, { params: { ...register, batchId: randomUUID() }, body: sheet })).verdicts).toMatchObject([
+    { verdict: 'same' },
+  ])
+  expect((await office.call(contract.listExpertEntries, { params })).items).toEqual([
+    { memberId, name: '吴六', about: '党校教授', fields: ['PARTY'] },
+  ])
+  await office.call(contract.inviteExperts, invitation)
+  await office.call(contract.putDraw, draw)
+  await office.call(contract.putDraw, draw)
+  expect((await panels()).draws).toMatchObject([{ turn: 1, seedHash: expect.stringMatching(/^[\da-f]{64}$/), published: null }])
+})
+
+test('drawing again needs a reason and stays on record; nobody sits for a unit with which they have a conflict', async () => {
+  await expect(drawPanels(office, params, { panels: 2, size: 3 })).rejects.toThrow('body.reason')
+  await drawPanels(office, params, { panels: 2, size: 3, fields: ['PARTY'], reason: '组长要懂党建' })
+  const { draws, units, experts } = await panels()
+  expect(draws.map(({ reason }) => reason)).toEqual(['组长要懂党建', ''])
+  expect(units.map(({ seats }) => seats.map(({ chairs }) => chairs).join())).toEqual(Array(4).fill('true,false,false'))
+  for (const { accountId, conflicts } of experts)
+    for (const { unitId } of conflicts)
+      expect(the(units.find((each) => each.unitId === unitId)).seats.map((seat) => seat.accountId)).not.toContain(accountId)
+  expect(await kindsOf(office)).toEqual(['schedule'])
+})
+
+test('a schedule that cannot be says what would help; a move by hand shows its clash, and cannot be announced with it', async () => {
+  const morning = { hours: frame.hours.slice(0, 1), rooms: 1 }
+  const { obstacle } = await solve(morning)
+  expect(obstacle?.sentence.zh).toContain('有4个单位要排，1间考核室在大家有空时只排得下2场')
+  expect(obstacle?.helps[0]).toMatchObject({ sentence: { zh: '用2间考核室' }, frame: { rooms: 2 } })
+  await expect(solve({ days: [addDays(dayOf(new Date()), -1)] })).rejects.toThrow('已经过去')
+  // Said by a device in another zone: 08:00 to 10:00 in Yunnan.
+  const away = [{ from: `${addDays(day, -1)}T19:00:00-05:00`, until: `${addDays(day, -1)}T21:00:00-05:00` }]
+  await office.call(contract.putUnitAway, { params: { ...params, unitId: home.node('东局').id }, body: { away } })
+  expect(await solve()).toEqual({ obstacle: null })
+  const { unitId, planned } = await unit('东局')
+  expect(planned?.start).toBe(at('10:15'))
+  const move = (start: string) =>
+    office.call(contract.moveSessions, { params, body: { moves: [{ unitId, room: the(planned).room, start }] } })
+  expect((await move(at('08:30'))).clashes.map(({ what }) => what)).toEqual(['UNIT_AWAY', 'ROOM', 'PANEL'])
+  await expect(announce()).rejects.toThrow('日程还有冲突：东局在08:30–10:00另有安排。')
+  expect((await move(at('14:00'))).clashes).toEqual([])
+  expect([await kindsOf(office), await kindsOf(person('东局'))]).toEqual([['announce'], []])
+  expect((await person('东局').call(contract.listMyAssessing)).appointments).toEqual([])
+})
+
+test('the announcement tells everybody once, and publishes the draws so that a unit can repeat them', async () => {
+  const { seedHash } = the((await panels()).draws[0])
+  expect([await announce(), await announce(), await kindsOf(office)]).toEqual([{ sessions: 4 }, { sessions: 0 }, []])
+  expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([
+    { body: { zh: expect.stringContaining('14:30–15:30（北京时间）') } },
+  ])
+  expect(await noticesOf(person('吴六'), 'assessments.schedule')).toHaveLength(1)
+  const { draws, appointment } = the((await person('东局').call(contract.listMyAssessing)).appointments[0])
+  const { asked, panels: drawn } = the(draws[0]?.published)
+  expect([draws.length, hash('sha256', asked.seed), repeat(asked)]).toEqual([2, seedHash, { panels: drawn }])
+  expect(drawn[appointment.panel - 1]?.experts.toSorted()).toEqual((await sitting('东局')).map(({ accountId }) => accountId).toSorted())
+  await expect(drawPanels(office, params, { panels: 2, size: 3, reason: '不满意' })).rejects.toThrow('不能整个重抽')
+})
+
+test('the hours of experts stand beside the 11 and the 4 days, also on paper', async () => {
+  expect((await panels()).hours).toMatchObject({
+    scheduled: { hours: 18, days: 1 },
+    held: { hours: 0 },
+    former: [{ hours: 2310 }, { hours: 840 }],
+  })
+  const { text } = readPdf((await office.call(contract.getSchedulePaper, { params })) as Buffer)
+  expect(text).toMatch(/14:0014:30–15:30\d号东局.*本次安排1天18小时.*11天2310小时.*4天840小时.*组长要懂党建/)
+})
+
+test('a unit that cannot come is moved alone, its calendar follows, and its answer to the old time is not taken', async () => {
+  const token = randomBytes(32).toString('base64url')
+  await person('东局').call(putFeed, { params: { feedId: randomUUID() }, body: { token, label: '手机' } })
+  const calendar = async () => String(await home.stranger.call(readFeed, { params: { token } }))
+  const before = await panels()
+  expect(await calendar()).toMatch(/T063000Z[^]*SUMMARY:东局年终考核[^]*TRIGGER:-PT15M/)
+  expect(await kindsOf(person('东局'))).toEqual(['appointment'])
+  const mine = { sessionId: (await unit('东局')).sessionId }
+  const say = (who: string, start: string, comes: boolean) =>
+    person(who).call(contract.answerAppointment, { params: mine, body: { start, comes } })
+  await expect(say('南局', at('14:00'), false)).rejects.toThrow('404')
+  await say('东局', at('14:00'), false)
+  await say('东局', at('14:00'), false)
+  expect([await kindsOf(office), await kindsOf(person('东局')), (await unit('东局')).away.length]).toEqual([['mend'], [], 2])
+  await solve()
+  expect(await announce()).toEqual({ sessions: 1 })
+  const others = ({ units }: typeof before) => units.filter(({ name }) => name !== '东局')
+  expect(others(await panels())).toEqual(others(before))
+  expect(await calendar()).toContain('T024500Z')
+  expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([{ title: { zh: '年终考核的日程有变动' } }])
+  await expect(say('东局', at('14:00'), true)).rejects.toThrow('时间刚刚改过')
+  await say('东局', at('10:15'), true)
+  expect([await kindsOf(person('东局')), (await unit('东局')).confirmed]).toEqual([[], true])
+})
+
+test('whoever leaves loses the post; the seats wait for somebody who is in no other panel, and the panel keeps a chair', async () => {
+  const { name } = the((await sitting('北局'))[0])
+  await person(name).call(contract.answerAsExpert, { params: { assessmentId: params.assessmentId }, body: { takesPart: false } })
+  expect((await person(name).call(contract.listMyAssessing)).invitations).toEqual([])
+  expect((await sitting('北局')).map(({ chairs }) => chairs)).toEqual([true, false])
+  expect(await noticesOf(office, 'assessments.recusal')).toContainEqual(
+    expect.objectContaining({ body: expect.objectContaining({ zh: expect.stringContaining('北局空一个席位') }) }),
+  )
+  expect(await kindsOf(office)).toEqual(['fill'])
+  await inviteMembers(office, params, [await enter('郑七', '机关'), await enter('王八一', '机关')])
+  await office.call(contract.fillSeats, { params, body: {} })
+  const { replacements, clashes } = await panels()
+  // One person takes both sessions of the panel.
+  expect([replacements.length, new Set(replacements.map(({ drawnId }) => drawnId)).size, clashes]).toEqual([2, 1, []])
+  for (const { seed, among, unitId, field, drawnId } of replacements) expect(drawReplacement(seed, among, unitId, field)).toBe(drawnId)
+  expect([(await sitting('北局')).length, await kindsOf(office)]).toEqual([3, []])
+})
+
+test('everybody is reminded the day before and on the day, and one line speaks of it', async () => {
+  const reminded = async (clock: string, on: string) => {
+    setClock(new Date(momentOn(on, clock)))
+    await doWhole(home.house, 'assessments.remindOfSessions')
+    const told = [person('西局'), person(the((await sitting('西局'))[0]).name)].map((who) => noticesOf(who, 'assessments.reminder'))
+    return (await Promise.all(told)).flat().map(({ title }) => title.zh)
+  }
+  expect(await reminded('16:00', addDays(day, -1))).toEqual(['明天有考核', '明天有考核'])
+  expect(await reminded('07:00', day)).toEqual(['今天有考核', '今天有考核'])
+  expect([await kindsOf(office), await kindsOf(person('东局'))]).toEqual([['desk'], ['today']])
+})
+
+test('the desk shows who is late, and one press rings them and nobody else', async () => {
+  const lateAt = async (clock: string) => {
+    setClock(new Date(momentOn(day, clock)))
+    const { sessions } = await office.call(contract.getDesk, { params })
+    return sessions.flatMap((session) => session.people.flatMap((each) => (each.late === null ? [] : { ...session, ...each })))
+  }
+  expect(await lateAt('08:30')).toEqual([])
+  expect((await lateAt('08:37')).map(({ part, late }) => `${part} ${late}`)).toEqual(['CHAIR 7', 'CHAIR 7'])
+  const { sessionId, unitId, unitName } = the((await lateAt('09:02')).find(({ part, late }) => part === 'UNIT' && late === 2))
+  await office.call(contract.callToSession, { params, body: { sessionId, whom: unitId } })
+  expect((await lateAt('09:02')).filter(({ ring }) => ring !== null)).toMatchObject([{ name: unitName, ring: 'RINGING' }])
+  expect((await person(unitName).call(listMyTasks)).items[0]?.kind).toBe('rooms.answer')
+  const stranger = { params, body: { sessionId, whom: person('机关').accountId } }
+  expect((await office.refusal(contract.callToSession, stranger)).fields).toMatchObject([{ path: 'body.whom' }])
+})
+
+test('a session that nobody began is on the office’s 今天, and is solved again into what is left of the day', async () => {
+  setClock(new Date(momentOn(day, '10:05')))
+  expect(await kindsOf(office)).toEqual(['missed', 'desk'])
+  const units = await scheduleAndAnnounce(office, params, { frame, former })
+  expect(units.map(({ announced }) => announced?.start ?? '').toSorted()).toEqual([at('10:15'), at('10:15'), at('14:00'), at('14:00')])
+  expect(await kindsOf(office)).toEqual(['desk'])
+})
+
+test('the pool, conflicts and vacancies stand behind a wall for units', async () => {
+  const rowsFor = (name: string) =>
+    transact(home.house.services.pool, (ctx) =>
+      ctx.as(
+        inNameOf({ id: office.accountId }, { id: office.postId, role: 'RECORDER', node: home.node(name), from: '', until: null }),
+        (part) =>
+          Promise.all(
+            ['expert', 'conflict', 'vacancy'].map(
+              async (table) => (await part.query(sql`select from ${sql.table(`assessments.${table}`)}`)).length,
+            ),
+          ),
+      ),
+    )
+  expect([await rowsFor('公路局'), await rowsFor('西局')]).toEqual([
+    [8, 1, 2],
+    [0, 0, 0],
+  ])
+})
+
+test('a panel member turns out to be the secretary’s brother after scoring: his score counts no more, and another is drawn to score', async () => {
+  const { sessionId, unitId } = await unit('西局')
+  const seats = await sitting('西局')
+  const given = { county, sessionId, path: home.node('公路局').path, turn: 1, marks: { 1: 9000, 2: 9000 } }
+  await home.inside(async (ctx) => {
+    await ctx.query(
+      insert(
+        'assessments.score',
+        seats.map(({ accountId }) => ({ ...given, id: randomUUID(), accountId })),
+      ),
+    )
+    await ctx.query(sql`update assessments.session set state = 'SETTLED', held_seconds = 4800 where id = ${sessionId}`)
+  })
+  const brother = the(seats[1])
+  const declare = () =>
+    office.call(contract.putConflict, { params: { ...params, accountId: brother.accountId, unitId }, body: { ground: 'KIN' } })
+  const own = { params: { assessmentId: params.assessmentId, unitId }, body: { ground: 'KIN' } } as const
+  await person(brother.name).call(contract.declareMyConflict, own)
+  expect((await noticesOf(office, 'assessments.recusal')).map(({ body }) => body.zh)).toContainEqual(
+    expect.stringMatching(new RegExp(`^${brother.name}给的分不再计入。西局的席位由.+递补。$`)),
+  )
+  expect(await declare()).toEqual({ sentences: [] })
+  const counted = await home.inside(async (ctx) => scoresThatCount(ctx, (await getSession(ctx, home.node('公路局'), sessionId)).session))
+  expect([counted.length, (await sitting('西局')).length, (await unit('西局')).state]).toEqual([2, 3, 'SCORING'])
+  expect(await noticesOf(person('西局'), 'assessments.recusal')).toMatchObject([{ title: { zh: `${brother.name}回避西局` } }])
+  expect((await panels()).hours?.held).toMatchObject({ hours: 4, days: 1 })
+  await expect(solve({ talk: 30 })).rejects.toThrow('每个单位的时长要一样')
+})

@@ -1,0 +1,162 @@
+/** The pool 专家库: who is invited, and which units each must not assess. Being in it gives the post EXPERT at the assessing organisation. */
+import type { z } from 'zod'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/appraisal/panels'
+import { apart } from '#contract/roles'
+import { memberNamesOf } from '#modules/directory/members'
+import { accountsOf, cannot, type Context, isId, put, Scope, type Services, sql, tell, wrong } from '#platform'
+import type { Assessment } from '../read.ts'
+
+export type Expert = z.output<typeof contract.PoolExpert> & { postId: string }
+
+/** Where an expert and a unit find what they were told. */
+export const diary = '/assessing'
+
+/** SQL: the rows of this assessment. */
+export const of = ({ county, id }: Assessment) => sql`county = ${county} and assessment_id = ${id}`
+
+/** @throws DomainError WRONG_STATE */
+export function mustBeOpen({ state }: Assessment): void {
+  if (state === 'CLOSED')
+    throw cannot(
+      'WRONG_STATE',
+      '这次考核已经结束，专家和日程不能再改。',
+      'This assessment is closed: its experts and its schedule stay as they are.',
+    )
+}
+
+/**
+ * SQL: conflicts that the records show. Every branch somebody ever belonged to and every place where they ever held a post is followed upwards, and into
+ * whatever it was merged with, until it meets a unit. It is their own unit if they are there still.
+ */
+const found = (assessment: Assessment) => sql`
+  with recursive pool as (select account_id, member_id from assessments.expert where ${of(assessment)}),
+  line as (
+    select * from (
+      select e.account_id, a.organisation_id as id, a.valid_to is null as is_now
+      from pool e join members.affiliation a on a.member_id = e.member_id
+        and a.county = any(array(select distinct county from organisations.organisation))
+      union select e.account_id, p.node_id, coalesce(p.until_day >= platform.today(), true)
+      from pool e join platform.post p on p.account_id = e.account_id and p.role <> 'EXPERT') places
+    union select l.account_id, next.id, l.is_now and next.holds from line l, lateral (
+      select parent_id as id, valid_to is null as holds from organisations.affiliation where organisation_id = l.id and parent_id is not null
+      union all select other_id, true from organisations.change where organisation_id = l.id and kind = 'MERGE') next)
+  select l.account_id, s.unit_id, case when bool_or(l.is_now) then 'SAME_UNIT' else 'FORMER_POST' end as ground, null as by_name
+  from line l join (select unit_id from assessments.session where ${of(assessment)}) s on s.unit_id = l.id group by 1, 2`
+
+/** Everybody who was invited, with the conflicts that were declared and those that the records show today. */
+export async function poolOf(ctx: Context, assessment: Assessment): Promise<Expert[]> {
+  type Conflict = Expert['conflicts'][number] & { accountId: string }
+  const [experts, inRecords, declared] = await Promise.all([
+    ctx.query(sql<Omit<Expert, 'conflicts'>>`
+      select account_id, post_id, name, about, fields, state, away from assessments.expert where ${of(assessment)} order by invited_at, name, account_id`),
+    ctx.query(sql<Conflict>`${found(assessment)} order by 2`),
+    ctx.query(
+      sql<Conflict>`select account_id, unit_id, ground, by_name from assessments.conflict where ${of(assessment)} order by declared_at`,
+    ),
+  ])
+  return experts.map((expert) => {
+    const own = [...inRecords, ...declared].filter(({ accountId }) => accountId === expert.accountId)
+    return { ...expert, conflicts: [...new Map(own.map(({ unitId, ground, byName }) => [unitId, { unitId, ground, byName }])).values()] }
+  })
+}
+
+/** As the lot knows them. */
+export const inLot = ({ accountId, fields, conflicts }: Expert) => ({
+  id: accountId,
+  fields,
+  conflicts: conflicts.map(({ unitId }) => unitId),
+})
+
+type Entry = ReturnsOf<typeof contract.listExpertEntries>['items'][number]
+
+/** Entries of the registers of experts here, above and below that name a member. */
+export async function listEntries(ctx: Context, { path }: Assessment): Promise<Entry[]> {
+  const entries = await ctx.query(sql<Entry>`
+    select distinct on (1) answers #>> '{member,memberId}' as member_id, answers #>> '{member,name}' as name, answers ->> 'unit' as about, answers -> 'field' as fields
+    from registers.entry e where register = 'experts' and latest and not gone and (until_on is null or until_on >= platform.today())
+      and (${new Scope(path).covers(sql`e.path`)} or starts_with(${path}, e.path)) and answers -> 'member' is not null order by 1, length(e.path) desc`)
+  return entries.filter(({ memberId }) => isId(memberId))
+}
+
+/** Gives the post, or gives it again. @param field of the request that asks for it @returns its id @throws DomainError POSTS_SEPARATE */
+export async function givePost(
+  ctx: Context,
+  services: Services,
+  { organisationId }: Assessment,
+  { accountId, name, postId: id }: { accountId: string; name: string; postId: string | undefined },
+  field: string,
+) {
+  if ((await services.identity.posts(ctx, accountId)).some(({ role }) => apart.includes(role)))
+    throw wrong(
+      'POSTS_SEPARATE',
+      field,
+      `${name}是系统、安全或审计管理员，不能兼任专家。`,
+      `${name} looks after the platform and cannot be an expert too.`,
+    )
+  ctx.after(() => services.forget(accountId))
+  return services.identity.putPost(ctx, { ...(id === undefined ? {} : { id }), accountId, role: 'EXPERT', nodeId: organisationId })
+}
+
+/** Whoever is in the pool already keeps their answer, and gets these fields. @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, POSTS_SEPARATE */
+export async function invite(ctx: Context, services: Services, assessment: Assessment, { experts }: BodyOf<typeof contract.inviteExperts>) {
+  mustBeOpen(assessment)
+  const { county, id: assessmentId, organisationId, organisationName, path, title } = assessment
+  const ids = experts.map(({ memberId }) => memberId)
+  const [names, accounts, entries, pool] = await Promise.all([
+    memberNamesOf(ctx, ids, new Scope(path)),
+    accountsOf(ctx, ids),
+    listEntries(ctx, assessment),
+    poolOf(ctx, assessment),
+  ])
+  for (const [n, { memberId, fields }] of experts.entries()) {
+    const field = `body.experts.${n}.memberId`
+    const refuse = (code: string, zh: string, en: string) => wrong(code, field, zh, en)
+    const entry = entries.find((each) => each.memberId === memberId)
+    const name = names.get(memberId) ?? entry?.name
+    if (ids.indexOf(memberId) < n) throw refuse('INVALID', '这个人选了两次。', 'This person was chosen twice.')
+    if (name === undefined)
+      throw refuse('INVALID', '请从专家名册，或本级和下级的党员里选。', 'Choose from the register of experts, or a member here or below.')
+    const accountId = accounts.get(memberId)
+    const known = await ctx.find(sql<{ name: string }>`select name from platform.account where id = ${accountId ?? null}`)
+    // Whoever keeps a register could write any id beside a name.
+    if (accountId === undefined || (!names.has(memberId) && known?.name !== name))
+      throw refuse('INVALID', `${name}还没有账号，请本人先用手机号登录一次。`, `${name} has no account yet: ask them to sign in once.`)
+    if (accountId === ctx.caller.account?.id)
+      throw refuse('SAME_PERSON', '组织考核的人不能邀请自己当专家。', 'Whoever runs an assessment does not invite themselves.')
+    const posts = await services.identity.posts(ctx, accountId)
+    const before = pool.find((each) => each.accountId === accountId)
+    const about = entry?.about ?? posts.find(({ role }) => role === 'MEMBER')?.node.name ?? ''
+    const postId = await givePost(ctx, services, assessment, { accountId, name, postId: before?.postId }, field)
+    const isNew = before === undefined || before.state === 'LEFT'
+    const row = { county, assessmentId, accountId, path, memberId, postId, name, about, fields: [...new Set(fields)] }
+    await ctx.query(
+      put('assessments.expert', ['county', 'assessmentId', 'accountId'], {
+        ...row,
+        ...(isNew ? { state: 'INVITED', invitedAt: ctx.now } : {}),
+      }),
+    )
+    if (!isNew) continue
+    ctx.happened('assessments.expert.invited', { id: organisationId, county, path }, assessmentId, { person: memberId })
+    await tell(ctx, [accountId], {
+      kind: 'assessments.invited',
+      title: { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` },
+      body: { zh: '请答复能不能参加，有没有要回避的单位。', en: 'Say whether you take part, and which units you must not assess.' },
+      because: { zh: `${organisationName}邀请了您。`, en: `${organisationName} has invited you.` },
+      href: diary,
+      once: `assessments.invited:${assessmentId}:${ctx.now.getTime()}`,
+      insteadOf: `assessments.invited:${assessmentId}`,
+    })
+  }
+}
+
+/** Ends the posts that came with the invitations: when the assessment is closed. */
+export async function dismissExperts(ctx: Context, services: Pick<Services, 'identity' | 'forget'>, assessment: Assessment): Promise<void> {
+  const experts = await ctx.query(
+    sql<{ accountId: string; postId: string }>`select account_id, post_id from assessments.expert where ${of(assessment)}`,
+  )
+  for (const { accountId, postId } of experts) {
+    await services.identity.endPost(ctx, postId)
+    ctx.after(() => services.forget(accountId))
+  }
+}

@@ -1,0 +1,248 @@
+/**
+ * Standing aside 回避, at any time until the assessment is closed. The seat stays on record and its scores count no more; another is drawn for it, who
+ * scores alone like everybody else. Nobody ever sits in two panels that still have sessions ahead: the schedule relies on that.
+ */
+import type { BodyOf } from '#contract/operation'
+import * as contract from '#contract/appraisal/panels'
+import { type Context, DomainError, insert, isOneOf, mustAgree, type Sentence, type Services, sql, tell, update } from '#platform'
+import { drawReplacement } from '#rules'
+import { putOut } from '#modules/core/rooms'
+import { panelChanged } from '../sessions/lifecycle.ts'
+import { atOfficeOrAbove, partyTo, refuseParty } from '../sessions/conflictsOfInterest.ts'
+import { type Assessment, officeOf } from '../read.ts'
+import { drawsOf, newSeed } from './draw.ts'
+import { diary, type Expert, givePost, inLot, mustBeOpen, poolOf } from './pool.ts'
+import { appointmentOf, holdUnits, isAhead, momentInWords, peopleOfOffice, peopleOfUnit, sits, type Unit } from './units.ts'
+
+export interface Vacancy {
+  sessionId: string
+  unitId: string
+  leftId: string
+  field: string | null
+  seed: string
+  among: ReturnType<typeof inLot>[]
+  drawnId: string | null
+  at: string
+}
+
+/** The oldest first. */
+export const vacanciesOf = (ctx: Context, { county, id }: Assessment): Promise<Vacancy[]> =>
+  ctx.query(sql<Vacancy>`
+    select v.session_id, s.unit_id, v.left_id, v.field, v.seed, v.among, v.drawn_id, v.at
+    from assessments.vacancy v join assessments.session s on s.county = v.county and s.id = v.session_id
+    where s.county = ${county} and s.assessment_id = ${id} order by v.at, s.area_code, v.session_id, v.left_id`)
+
+const seatOf = ({ county, id }: Unit, accountId: string) => sql`county = ${county} and session_id = ${id} and account_id = ${accountId}`
+
+async function vacate(ctx: Context, services: Services, assessment: Assessment, unit: Unit, leftId: string): Promise<void> {
+  const { county, id: sessionId } = unit
+  const [[last], earlier] = await Promise.all([drawsOf(ctx, assessment), vacanciesOf(ctx, assessment)])
+  const own = last?.asked.seats[last.panels[(unit.panel ?? 0) - 1]?.experts.indexOf(leftId) ?? -1]
+  const field = own ?? earlier.find((each) => each.sessionId === sessionId && each.drawnId === leftId)?.field ?? null
+  await ctx.query(sql`update assessments.seat set recused_at = ${ctx.now}, chairs = false where ${seatOf(unit, leftId)}`)
+  await ctx.query(insert('assessments.vacancy', { county, sessionId, leftId, path: assessment.path, field, seed: '', at: ctx.now }))
+  await keepChair(ctx, unit)
+  await putOut(ctx, services, sessionId, leftId)
+  ctx.happened('assessments.seat.recused', officeOf(assessment), sessionId, { person: null, data: { assessmentId: assessment.id } })
+}
+
+/** Where the chair has gone, one of those who stay leads. */
+const keepChair = (ctx: Context, { county, id }: Unit) =>
+  ctx.query(sql`
+    update assessments.seat set chairs = true where county = ${county} and session_id = ${id} and account_id = (
+      select account_id from assessments.seat where county = ${county} and session_id = ${id} and recused_at is null order by chairs desc, account_id limit 1)`)
+
+/** Who could take a seat here. Those who stand in for this panel already go first, so that the others stay free for other panels. */
+function candidatesFor(unit: Unit, units: readonly Unit[], pool: readonly Expert[]): Expert[] {
+  const panelOf = ({ accountId }: Expert) => units.find((each) => isAhead(each) && sits(each, accountId))?.panel
+  const isAway = ({ away }: Expert) =>
+    appointmentOf(unit).some(({ start, end }) =>
+      away.some(({ from, until }) => Date.parse(from) < Date.parse(end) && Date.parse(start) < Date.parse(until)),
+    )
+  const free = pool.filter(
+    (expert) =>
+      expert.state !== 'LEFT' &&
+      !expert.conflicts.some(({ unitId }) => unitId === unit.unitId) &&
+      !unit.seats.some(({ accountId }) => accountId === expert.accountId),
+  )
+  if (!isAhead(unit)) return free
+  const there = free.filter((expert) => !isAway(expert))
+  const standingIn = there.filter((expert) => panelOf(expert) === unit.panel)
+  return standingIn.length > 0 ? standingIn : there.filter((expert) => panelOf(expert) === undefined)
+}
+
+/** Of the pool, who does not work at the office, where marks are read once they are open. */
+async function outsideOffice(ctx: Context, assessment: Assessment, pool: readonly Expert[]): Promise<Expert[]> {
+  const inside = await ctx.query(sql<{ id: string }>`
+    select a.id from platform.account a where a.id = any(${pool.map(({ accountId }) => accountId)}::uuid[])
+      and ${isOneOf({ accounts: await peopleOfOffice(ctx, assessment) })}`)
+  return pool.filter(({ accountId }) => !inside.some(({ id }) => id === accountId))
+}
+
+/**
+ * Draws for every seat that is empty. The seed is made with the lot: whoever knew it before could invite the one it would draw.
+ * @param vacated sessions that somebody has just left @returns what became of each seat
+ */
+export async function fillSeats(ctx: Context, assessment: Assessment, vacated: readonly Unit[] = []): Promise<Sentence[]> {
+  mustBeOpen(assessment)
+  const changed = new Set(vacated.map(({ id }) => id))
+  const pool = await poolOf(ctx, assessment)
+  const said: Sentence[] = []
+  for (const { sessionId, leftId, field } of (await vacanciesOf(ctx, assessment)).filter(({ drawnId }) => drawnId === null)) {
+    const units = await holdUnits(ctx, assessment)
+    const unit = units.find(({ id }) => id === sessionId)
+    if (unit === undefined) continue
+    const { county, path, unitId, unitName } = unit
+    const among = candidatesFor(unit, units, isAhead(unit) ? pool : await outsideOffice(ctx, assessment, pool)).map(inLot)
+    const seed = newSeed()
+    const drawnId = drawReplacement(seed, among, unitId, field)
+    const name = pool.find(({ accountId }) => accountId === drawnId)?.name
+    if (drawnId === undefined) {
+      said.push({
+        zh: `${unitName}空一个席位：专家库里没有既不用回避、又有空的人。请再邀请一位，然后补抽。`,
+        en: `A seat for ${unitName} is empty: nobody in the pool is both free and without a conflict. Invite another expert, then draw.`,
+      })
+      continue
+    }
+    await ctx.query(update('assessments.vacancy', { county, sessionId, leftId }, { seed, among, drawnId }))
+    await ctx.query(insert('assessments.seat', { county, sessionId, accountId: drawnId, path, name }))
+    await keepChair(ctx, unit)
+    changed.add(sessionId)
+    ctx.happened('assessments.seat.filled', officeOf(assessment), sessionId, { person: null, data: { assessmentId: assessment.id } })
+    await tellDrawn(ctx, unit, drawnId)
+    said.push({ zh: `${unitName}的席位由${name}递补。`, en: `${name} takes the seat for ${unitName}.` })
+  }
+  for (const id of changed) await panelChanged(ctx, { county: assessment.county, id })
+  return said
+}
+
+async function tellDrawn(ctx: Context, unit: Unit, accountId: string): Promise<void> {
+  const [appointment] = appointmentOf(unit)
+  if (appointment === undefined) return
+  const { zh, en } = momentInWords(appointment.start)
+  await tell(ctx, [accountId], {
+    kind: 'assessments.schedule',
+    title: { zh: `请您递补考核${unit.unitName}`, en: `You stand in to assess ${unit.unitName}` },
+    body: isAhead(unit)
+      ? { zh: `${zh}，${appointment.room}号考核室。`, en: `${en}, room ${appointment.room}.` }
+      : { zh: '连线已经结束，请根据记录独立评分。', en: 'The session is over: score it by yourself, from the records.' },
+    because: { zh: '原来的专家退出了，补抽到您。', en: 'An expert has left, and you were drawn.' },
+    href: diary,
+    once: `assessments.standsIn:${unit.id}`,
+  })
+}
+
+async function expertIn(ctx: Context, assessment: Assessment, accountId: string): Promise<Expert> {
+  const expert = (await poolOf(ctx, assessment)).find((each) => each.accountId === accountId)
+  if (expert === undefined) throw new DomainError('NOT_FOUND')
+  mustBeOpen(assessment)
+  return expert
+}
+
+/** The office hears what an expert has done, and the expert what the office has noted. */
+async function tellOtherSide(ctx: Context, assessment: Assessment, { accountId }: Expert, title: Sentence, said: Sentence[], once: string) {
+  const isOwn = accountId === ctx.caller.account?.id
+  await tell(ctx, isOwn ? await peopleOfOffice(ctx, assessment) : [accountId], {
+    kind: 'assessments.recusal',
+    title,
+    body: isOwn && said.length > 0 ? together(said) : { zh: `由${ctx.account.name}登记。`, en: `Noted by ${ctx.account.name}.` },
+    because: { zh: `这关系到${assessment.title}的专家组。`, en: `It concerns the panels of ${assessment.title}.` },
+    href: isOwn ? `/console/panels?assessment=${assessment.id}` : diary,
+    once: `assessments.recusal:${assessment.id}:${accountId}:${once}`,
+  })
+}
+
+const together = (said: Sentence[]): Sentence => ({ zh: said.map(({ zh }) => zh).join(''), en: said.map(({ en }) => en).join(' ') })
+
+const hasScored = async (ctx: Context, unit: Unit, accountId: string): Promise<boolean> =>
+  (await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)) !== undefined
+
+/**
+ * Declared twice, it counts once. The office reads the marks, so one person there does not drop those that were given: another agrees, who is no party.
+ * @returns what has followed @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON, AGREEMENT_NEEDED
+ */
+export async function declare(
+  ctx: Context,
+  services: Services,
+  assessment: Assessment,
+  accountId: string,
+  unitId: string,
+  { ground }: BodyOf<typeof contract.putConflict>,
+): Promise<Sentence[]> {
+  const expert = await expertIn(ctx, assessment, accountId)
+  const unit = (await holdUnits(ctx, assessment)).find((each) => each.unitId === unitId)
+  if (unit === undefined) throw new DomainError('NOT_FOUND')
+  const { county, id: assessmentId, organisationId, path } = assessment
+  await refuseParty(ctx, unit, accountId)
+  const dropsMarks = sits(unit, accountId) && (await hasScored(ctx, unit, accountId))
+  if (dropsMarks && accountId !== ctx.account.id) {
+    const { zh, en } = contract.conflictGrounds.words[ground]
+    await mustAgree(ctx, services, {
+      operation: contract.putConflict,
+      needs: 'change:organisation',
+      node: officeOf(assessment),
+      about: {
+        zh: `${assessment.title}：${expert.name}回避${unit.unitName}（${zh}），已经给的分不再计入。`,
+        en: `${assessment.title}: ${expert.name} stands aside from ${unit.unitName} (${en}), and the marks they gave count no more.`,
+      },
+      beside: { zh: '请先向专家本人核实。', en: 'Check it with the expert first.' },
+      asked: { params: { organisationId, assessmentId, accountId, unitId }, body: { ground } },
+      concerns: await atOfficeOrAbove(ctx, assessment, partyTo(unit)),
+    })
+  }
+  const row = { county, assessmentId, accountId, unitId, path, ground, byName: ctx.account.name, declaredAt: ctx.now }
+  if ((await ctx.find(sql`${insert('assessments.conflict', row)} on conflict do nothing returning 1`)) === undefined) return []
+  ctx.happened('assessments.conflict.declared', officeOf(assessment), assessmentId, { person: null })
+  const title = { zh: `${expert.name}回避${unit.unitName}`, en: `${expert.name} stands aside from ${unit.unitName}` }
+  const said: Sentence[] = []
+  if (sits(unit, accountId)) {
+    await vacate(ctx, services, assessment, unit, accountId)
+    if (dropsMarks) said.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
+    said.push(...(await fillSeats(ctx, assessment, [unit])))
+    if (unit.startsAt !== null)
+      await tell(ctx, await peopleOfUnit(ctx, unitId), {
+        kind: 'assessments.recusal',
+        title,
+        body: { zh: '这位专家不参加你们的考核，已经给的分不计入。', en: 'This expert does not assess you, and nothing they gave counts.' },
+        because: { zh: '考核你们的专家组有变动。', en: 'Your panel has changed.' },
+        href: diary,
+        once: `assessments.recused:${unit.id}:${accountId}`,
+      })
+  }
+  await tellOtherSide(ctx, assessment, expert, title, said, unitId)
+  return said
+}
+
+/** Whoever leaves keeps the seats in which they have scored, and their post for these. @returns what has followed @throws DomainError NOT_FOUND, WRONG_STATE */
+export async function answer(
+  ctx: Context,
+  services: Services,
+  assessment: Assessment,
+  accountId: string,
+  { takesPart, away, fields }: BodyOf<typeof contract.putExpert>,
+): Promise<Sentence[]> {
+  const expert = await expertIn(ctx, assessment, accountId)
+  const { county, id: assessmentId } = assessment
+  const state = takesPart === undefined ? expert.state : takesPart ? 'ACCEPTED' : 'LEFT'
+  await ctx.query(update('assessments.expert', { county, assessmentId, accountId }, { state, away, fields }))
+  ctx.happened('assessments.expert.answered', officeOf(assessment), assessmentId, { person: null })
+  if (state === expert.state) return []
+  if (state !== 'LEFT') {
+    await givePost(ctx, services, assessment, expert, 'body.takesPart')
+    return []
+  }
+  let keeps = false
+  const vacated: Unit[] = []
+  for (const unit of (await holdUnits(ctx, assessment)).filter((each) => sits(each, accountId))) {
+    if ((isAhead(unit) || unit.state === 'SCORING') && !(await hasScored(ctx, unit, accountId))) vacated.push(unit)
+    else keeps = true
+  }
+  for (const unit of vacated) await refuseParty(ctx, unit, accountId)
+  for (const unit of vacated) await vacate(ctx, services, assessment, unit, accountId)
+  if (!keeps) await services.identity.endPost(ctx, expert.postId)
+  ctx.after(() => services.forget(accountId))
+  const said = await fillSeats(ctx, assessment, vacated)
+  const title = { zh: `${expert.name}不参加${assessment.title}`, en: `${expert.name} does not take part in ${assessment.title}` }
+  await tellOtherSide(ctx, assessment, expert, title, said, String(ctx.now.getTime()))
+  return said
+}

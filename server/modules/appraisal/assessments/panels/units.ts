@@ -1,0 +1,71 @@
+/** The sessions of an assessment with their seats, and the people who speak for a unit or for the office. */
+import type { z } from 'zod'
+import type { Appointment, Away } from '#contract/appraisal/panels'
+import { holds, type Permission, roleNames } from '#contract/roles'
+import { type Context, holdersOf, type RawBuilder, sql } from '#platform'
+import { clockOf, dayInWords, dayOf, type Sentence } from '#rules'
+import { type Assessment, isVoid, type Session } from '../read.ts'
+import { of } from './pool.ts'
+
+export interface Unit extends Session {
+  readingMinutes: number
+  away: z.output<typeof Away>
+  announcedAt: string | null
+  isConfirmed: boolean
+  /** The chair first; also who stood aside. */
+  seats: { accountId: string; name: string; chairs: boolean; recused: boolean }[]
+}
+
+export const listUnits = (ctx: Context, where: RawBuilder<unknown>): Promise<Unit[]> =>
+  ctx.query(sql<Unit>`
+    select s.*, coalesce((
+      select jsonb_agg(jsonb_build_object('accountId', account_id, 'name', name, 'chairs', chairs, 'recused', recused_at is not null) order by chairs desc, name, account_id)
+      from assessments.seat e where e.county = s.county and e.session_id = s.id), '[]') as seats
+    from assessments.session s where ${where} order by area_code, unit_name`)
+
+/** In the order of areas. A unit that was merged or dissolved before its session needs neither a panel nor a time. */
+export const unitsOf = (ctx: Context, assessment: Assessment) => listUnits(ctx, sql`${of(assessment)} and not ${isVoid}`)
+
+/** The same, and none of them begins meanwhile. */
+export async function holdUnits(ctx: Context, assessment: Assessment): Promise<Unit[]> {
+  await ctx.query(sql`select from assessments.session where ${of(assessment)} order by id for no key update`)
+  return unitsOf(ctx, assessment)
+}
+
+export const sitting = ({ seats }: Unit) => seats.filter(({ recused }) => !recused)
+export const sits = (unit: Unit, accountId: string): boolean => sitting(unit).some((seat) => seat.accountId === accountId)
+
+/** Does it still take the time of its people? */
+export const isAhead = ({ state }: Unit): boolean => state === 'WAITING' || state === 'HOLDING' || state === 'INTERRUPTED'
+
+export type Appointed = z.output<typeof Appointment>
+
+/** What its people were told; nothing while they were not. */
+export function appointmentOf(unit: Unit): Appointed[] {
+  const { id: sessionId, unitId, unitName, state, panel, room, startsAt, minutes, readingMinutes } = unit
+  if (panel === null || room === null || startsAt === null || minutes === null) return []
+  const after = (length: number) => new Date(new Date(startsAt).getTime() + length * 60_000).toISOString()
+  const experts = sitting(unit).map(({ name, chairs }) => ({ name, chairs }))
+  return [
+    { sessionId, unitId, unitName, state, panel, room, start: after(0), talkStart: after(readingMinutes), end: after(minutes), experts },
+  ]
+}
+
+export const inTime = (units: readonly Unit[]): Appointed[] =>
+  units.flatMap(appointmentOf).toSorted((a, b) => a.start.localeCompare(b.start) || a.room - b.room)
+
+/** 12月28日 10:45, in Asia/Shanghai. */
+export function momentInWords(moment: string): Sentence {
+  const { zh, en } = dayInWords(dayOf(new Date(moment)))
+  return { zh: `${zh} ${clockOf(moment)}`, en: `${en}, ${clockOf(moment)}` }
+}
+
+const whoMay = (ctx: Context, organisationId: string, permission: Permission) =>
+  holdersOf(
+    ctx,
+    organisationId,
+    roleNames.filter((role) => holds(role, permission, true)),
+  )
+
+export const peopleOfUnit = (ctx: Context, unitId: string) => whoMay(ctx, unitId, 'answer:assessment')
+export const peopleOfOffice = (ctx: Context, { organisationId }: Assessment) => whoMay(ctx, organisationId, 'run:assessment')

@@ -1,0 +1,425 @@
+/**
+ * A county assesses three units, from the moment their scores are settled until the archive. The tests follow one another as the story does.
+ *
+ * Seen to fail: with the mean of a panel rounded down, which only the recount finds.
+ */
+import { generateKeyPairSync, randomUUID, sign } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { z } from 'zod'
+import type { Scheme } from '#contract/appraisal/assessments'
+import { getCase, listOpenable, openCase, takeStep } from '#contract/core/cases'
+import { listNotifications } from '#contract/portal/notifications'
+import * as contract from '#contract/appraisal/results'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { holdersOf, inNameOf, insert, setClock, sql, transact } from '#platform'
+import { plantAssessment, tablesShownIn } from '../../../test/assessment.ts'
+import { holdThemeDay } from '../../../test/gathering.ts'
+import { readPdf } from '../../../test/pdf.ts'
+import { recount } from '../../../test/recount.ts'
+import {
+  acceptResult,
+  appeal,
+  appealAgainst,
+  closeAndArchive,
+  decide,
+  faultsOfArchive,
+  makeFinding,
+  tellAll,
+} from '../../../test/results.ts'
+
+const rubric = [
+  { from: 0, words: '作用不明显' },
+  { from: 7000, words: '多数党员能带头' },
+  { from: 9000, words: '急难任务都有党员在前' },
+]
+const scheme: z.output<typeof Scheme> = {
+  indicators: [
+    { code: '1', parent: null, name: '基础工作', kind: 'GROUP', weight: 0 },
+    { code: '1.1', parent: '1', name: '主题党日', kind: 'RECORDS', weight: 2500, formula: 'gatherings' },
+    { code: '1.2', parent: '1', name: '党费收缴', kind: 'RECORDS', weight: 1500, formula: 'duesCollected / duesMonths' },
+    { code: '2', parent: null, name: '作用发挥', kind: 'RUBRIC', weight: 6000, rubric },
+    { code: '3', parent: null, name: '被通报', kind: 'DEDUCTION', weight: 500 },
+    { code: '4', parent: null, name: '受表彰', kind: 'BONUS', weight: 300 },
+    { code: '5', parent: null, name: '重大事故', kind: 'VETO', weight: 0, atMost: 'AVERAGE' },
+  ],
+  bands: { GOOD: 9000, FAIRLY_GOOD: 8000, AVERAGE: 6000 },
+  caps: { deductions: 1000, bonus: 200 },
+}
+
+let home: OpenTestHouse
+/** Of the county: who finds, who tells, who also sat in the panel, who is a member of the first unit, and who had no hand in anything. */
+let finder: Person, teller: Person, sitter: Person, fellow: Person, other: Person
+let secretary: Person, recorder: Person, second: Person, town: Person, expert: Person
+let experts: string[]
+let office: { organisationId: string; assessmentId: string }
+const sessions = { first: '', second: '', third: '' }
+const units = { first: '甲村党支部', second: '乙村党支部', third: '甲镇党委' }
+type Unit = keyof typeof units
+const atOffice = (unit: Unit) => ({ organisationId: office.organisationId, sessionId: sessions[unit] })
+const atUnit = (unit: Unit) => ({ organisationId: home.node(units[unit]).id, sessionId: sessions[unit] })
+const own = () => secretary.call(contract.getOwnResult, { params: atUnit('first') })
+const tasksOf = async (who: Person, kind: string) => (await who.call(listMyTasks)).items.filter((task) => task.kind.startsWith(kind))
+const titlesOf = async (who: Person, kind: string) => (await tasksOf(who, kind)).map(({ title }) => title.zh)
+const setState = (unit: Unit, state: string) =>
+  home.inside((ctx) => ctx.query(sql`update assessments.session set state = ${state} where id = ${sessions[unit]}`))
+
+async function plantSession(assessmentId: string, unit: Unit, areaCode: string): Promise<string> {
+  const [{ county }, { id: unitId, name: unitName, path }, id] = [home.node('甲县委'), home.node(units[unit]), randomUUID()]
+  const seats = experts.map((accountId, n) => ({ county, sessionId: id, accountId, path, name: `专家${n + 1}`, chairs: n === 0 }))
+  await home.inside(async (ctx) => {
+    await ctx.query(insert('assessments.session', { county, id, assessmentId, unitId, unitName, areaCode, path }))
+    await ctx.query(insert('assessments.seat', seats))
+  })
+  return id
+}
+
+async function settle(unit: Unit, measured: object, marks: readonly number[]): Promise<void> {
+  const { county, path } = home.node('甲县委')
+  const of = { county, sessionId: sessions[unit], path, turn: 1, reasons: { 2: '只给专家组看的话' } }
+  const scores = marks.map((mark, n) => ({ ...of, id: randomUUID(), accountId: experts[n], marks: { 2: mark } }))
+  await home.inside(async (ctx) => {
+    await ctx.query(insert('assessments.score', scores))
+    await ctx.query(
+      sql`update assessments.session set state = 'SETTLED', measured = ${JSON.stringify(measured)} where id = ${sessions[unit]}`,
+    )
+  })
+}
+
+beforeAll(async () => {
+  // A Monday, with no holiday for a month.
+  setClock('2026-03-02T10:00:00+08:00')
+  home = await openTestHouse()
+  const [head = '', keeper = '', member = '', specialist = ''] = await home.addMembers(units.first, 4)
+  const inOffice = (name: string, more = {}) => home.signIn('ORG_DEPARTMENT', '甲县委', { name, ...more })
+  ;[finder, teller, sitter, other] = [
+    await inOffice('何认定'),
+    await inOffice('范反馈'),
+    await inOffice('平评分'),
+    await inOffice('傅复核'),
+  ]
+  fellow = await inOffice('本单位', { memberId: member })
+  secretary = await home.signIn('BRANCH_SECRETARY', units.first, { name: '李阿普', memberId: head })
+  recorder = await home.signIn('RECORDER', units.first, { name: '白云芬', memberId: keeper })
+  second = await home.signIn('BRANCH_SECRETARY', units.second, { name: '罗志明' })
+  town = await home.signIn('COMMITTEE_ADMIN', units.third, { name: '周丽萍' })
+  expert = await home.signIn('EXPERT', '甲县委', { name: '专家1', memberId: specialist })
+  experts = [expert.accountId, sitter.accountId, randomUUID(), randomUUID(), randomUUID()]
+  const planted = await home.inside(async (ctx) => {
+    const first = await plantAssessment(ctx, home.node('甲县委'), home.node(units.first), experts, scheme)
+    await ctx.query(sql`update assessments.assessment set state = 'BEGUN', title = '2025年度考核'`)
+    await ctx.query(sql`update assessments.expert set post_id = ${expert.postId} where account_id = ${expert.accountId}`)
+    return first
+  })
+  office = { organisationId: home.node('甲县委').id, assessmentId: planted.assessmentId }
+  sessions.first = planted.sessionId
+  sessions.second = await plantSession(office.assessmentId, 'second', '532530101000')
+  sessions.third = await plantSession(office.assessmentId, 'third', '532530102000')
+  await settle('first', { '1.1': 9166, '1.2': 10_000 }, [7013, 8022, 8531, 9100, 9917])
+  await settle('second', { '1.1': 10_000, '1.2': null }, [9600, 9700, 9801, 9801])
+})
+afterAll(() => home.close())
+
+describe('findings', () => {
+  const sent = (code: string, value: number, findingId = randomUUID()) => ({
+    params: { ...atOffice('first'), findingId },
+    body: { code, value, reason: '7月因台账不实被通报' },
+  })
+
+  test('are made only where no formula and no panel decides, up to the weight, and by nobody of the unit', async () => {
+    for (const [code, value, path] of [
+      ['1.1', 100, 'body.code'],
+      ['2', 100, 'body.code'],
+      ['9', 100, 'body.code'],
+      ['3', 501, 'body.value'],
+      ['5', 2, 'body.value'],
+    ] as const)
+      expect(await finder.refusal(contract.putFinding, sent(code, value))).toMatchObject({ status: 400, fields: [{ path }] })
+    expect(await fellow.refusal(contract.putFinding, sent('4', 300))).toMatchObject({ code: 'SAME_PERSON' })
+  })
+
+  test('count once when sent twice', async () => {
+    const once = sent('3', 400)
+    await Promise.all([finder.call(contract.putFinding, once), finder.call(contract.putFinding, once)])
+    expect(await finder.refusal(contract.putFinding, sent('3', 300, once.params.findingId))).toMatchObject({ code: 'ID_TAKEN' })
+    expect((await teller.call(contract.getResult, { params: atOffice('first') })).findings).toMatchObject([
+      { value: 400, byName: '何认定' },
+    ])
+  })
+})
+
+describe('telling', () => {
+  test('waits on 今天 of the office, which sees bands in the order of areas and no totals; the unit sees nothing yet', async () => {
+    expect(await tasksOf(teller, 'assessments.tell')).toMatchObject([{ note: { zh: '甲村党支部、乙村党支部' } }])
+    const { items } = await teller.call(contract.listResults, { params: office })
+    expect(items.map(({ unitName, state, band }) => [unitName, state, band])).toEqual([
+      ['甲村党支部', 'READY', 'FAIRLY_GOOD'],
+      ['乙村党支部', 'READY', 'GOOD'],
+      ['甲镇党委', 'UNSETTLED', null],
+    ])
+    expect(JSON.stringify(items)).not.toMatch(/total|points/)
+    expect(await own()).toMatchObject({ versions: [], mending: [] })
+    expect(await secretary.refusal(contract.getOwnResultPaper, { params: atUnit('first') })).toMatchObject({ code: 'WRONG_STATE' })
+  })
+
+  test('is refused before scores are settled, and when something has changed since the office read it', async () => {
+    const only = (unit: Unit, seen: number) => ({ params: office, body: { units: [{ sessionId: sessions[unit], seen }] } })
+    expect((await teller.refusal(contract.tellResults, only('third', 0))).detail).toContain('甲镇党委的评分还没有定')
+    const { seen } = await teller.call(contract.getResult, { params: atOffice('second') })
+    await makeFinding(finder, atOffice('second'), '5', 1, '9月发生重大责任事故')
+    expect(await teller.refusal(contract.tellResults, only('second', seen))).toMatchObject({ code: 'STALE_VERSION' })
+  })
+
+  test('gives the unit its result point by point, once, with words that nobody had to type', async () => {
+    const params = atOffice('first')
+    const { draft, seen } = await teller.call(contract.getResult, { params })
+    expect(draft).toMatchObject({
+      strengths: '党费收缴做得好。',
+      help: expect.stringContaining('作用发挥：争取做到“急难任务都有党员在前”'),
+    })
+    const body = { seen, strengths: '党费月月按时。', help: draft?.help ?? '', toMend: ['1.1', '2', '3'] }
+    expect(await teller.refusal(contract.tellResult, { params, body: { ...body, toMend: ['1.2'] } })).toMatchObject({ status: 400 })
+    expect(await fellow.refusal(contract.tellResult, { params, body })).toMatchObject({ code: 'SAME_PERSON' })
+    await Promise.all([teller.call(contract.tellResult, { params, body }), teller.call(contract.tellResult, { params, body })])
+    expect(await tellAll(teller, office)).toBe(1)
+    const { versions, state, appealUntil } = await own()
+    expect([state, appealUntil]).toEqual(['TOLD', '2026-03-09'])
+    expect(versions).toMatchObject([{ number: 1, total: 8523, band: 'FAIRLY_GOOD', strengths: '党费月月按时。', byName: '范反馈' }])
+    expect(versions[0]?.lines.map(({ sentence, reason }) => reason ?? sentence.zh)).toEqual([
+      '25×91.66%＝22.92',
+      '15×100%＝15',
+      '5位专家，去掉最高分和最低分，平均85.51分；60×85.51%＝51.31',
+      '7月因台账不实被通报',
+      '没有',
+      '没有',
+    ])
+    expect(await tasksOf(teller, 'assessments.tell')).toEqual([])
+    expect(await tasksOf(secretary, 'assessments.read')).toMatchObject([{ due: '2026-03-09', href: `/assessed/${sessions.first}` }])
+    expect((await recorder.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('2025年度考核的结果已反馈')
+  })
+
+  test('tells no mark of a single expert, on the page or on paper, and nothing to another unit, not even to the one above', async () => {
+    const { text } = readPdf((await secretary.call(contract.getOwnResultPaper, { params: atUnit('first') })) as Buffer)
+    expect(text).toMatch(/甲村党支部：你单位的考核等次为“较好”，总分85\.23分.*党费月月按时.*2026年3月9日前.*7月因台账不实被通报/)
+    expect(`${text}${JSON.stringify(await own())}`).not.toMatch(
+      /70\.13|80\.22|85\.31|99\.17|\b(7013|8022|8531|9917)\b(?!-)|只给专家组|专家\d/,
+    )
+    for (const [who, organisationId] of [
+      [second, atUnit('second').organisationId],
+      [town, atUnit('third').organisationId],
+      [town, atUnit('first').organisationId],
+    ] as const)
+      for (const operation of [contract.getOwnResult, contract.getOwnResultPaper, contract.getResult])
+        expect([403, 404]).toContain((await who.ask(operation, { params: { organisationId, sessionId: sessions.first } })).status)
+  })
+
+  test('cannot be changed or removed by anything that answers a request', async () => {
+    const post = { id: teller.postId, role: 'ORG_DEPARTMENT' as const, node: home.node('甲县委'), from: '2026-01-01', until: null }
+    const changed = await transact(home.house.pool, (outer) =>
+      outer.as(inNameOf({ id: teller.accountId }, post), async (ctx) => [
+        (await ctx.query(sql`select from assessments.result`)).length,
+        (await ctx.query(sql`update assessments.result set by_name = '' returning 1`)).length,
+        (await ctx.query(sql`delete from assessments.finding returning 1`)).length,
+      ]),
+    )
+    expect(changed).toEqual([2, 0, 0])
+  })
+})
+
+describe('an appeal', () => {
+  let caseId = ''
+
+  test('names a line that lost something, once, and is offered nowhere else', async () => {
+    const against = (code: string, number = 1, unit: Unit = 'first') =>
+      appealAgainst({ ...atUnit('first'), sessionId: sessions[unit] }, number, code, '不对')
+    expect((await secretary.refusal(openCase, against('1.2'))).detail).toContain('没有失分')
+    expect(await secretary.refusal(openCase, against('3', 2))).toMatchObject({ code: 'STALE_VERSION' })
+    expect(await secretary.refusal(openCase, against('5', 1, 'second'))).toMatchObject({ status: 404 })
+    ;({ id: caseId } = await appeal(secretary, atUnit('first'), '3', '通报的是另一个支部'))
+    expect((await recorder.refusal(openCase, against('3'))).detail).toContain('已经申诉过')
+    expect(await own()).toMatchObject({ state: 'APPEALED', appeals: [{ code: '3', state: 'ASKED', dueOn: '2026-03-16' }] })
+    const { codes } = await teller.call(listOpenable, { params: { organisationId: office.organisationId } })
+    expect(codes.filter((code) => code.startsWith('assessment'))).toEqual([])
+  })
+
+  test('waits for others: nobody who scored, found or told, or belongs to the unit', async () => {
+    expect(await titlesOf(other, 'cases.handle')).toEqual(['考核申诉：待复核'])
+    const params = { organisationId: office.organisationId, caseId, entryId: randomUUID() }
+    const step = { params, body: { step: 'reject', answers: { reason: '不同意' }, seen: 1 } }
+    for (const who of [finder, teller, sitter, fellow]) {
+      expect(await titlesOf(who, 'cases.handle')).toEqual([])
+      expect(await who.refusal(takeStep, step)).toMatchObject({ status: 404 })
+    }
+    const late = await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '后来人' })
+    await makeFinding(late, atOffice('first'), '4', 0, '查无表彰')
+    expect(await late.refusal(takeStep, step)).toMatchObject({ code: 'SAME_PERSON' })
+  })
+
+  test('that is upheld corrects the line, never for the worse, in a new version that says what changed and why', async () => {
+    const uphold = (corrected: number) =>
+      decide(other, office.organisationId, caseId, 'uphold', { corrected, reason: '通报的确是别的支部' })
+    await expect(uphold(5)).rejects.toThrow('原来扣4分')
+    await uphold(0)
+    await expect(makeFinding(finder, atOffice('first'), '3', 400, '还是要扣')).rejects.toThrow('已经过申诉复核')
+    expect(await own()).toMatchObject({ state: 'CHANGED', appeals: [{ state: 'UPHELD', reason: '通报的确是别的支部' }] })
+    expect(await tasksOf(teller, 'assessments.tellAgain')).toMatchObject([{ href: expect.stringContaining(`&unit=${sessions.first}`) }])
+    await tellAll(teller, office)
+    const { versions, mending } = await own()
+    expect(versions).toMatchObject([{ number: 2, total: 8923, strengths: '党费月月按时。' }, { total: 8523 }])
+    expect([...(versions[0]?.causes ?? []), ...(versions[0]?.changes ?? [])].map(({ zh }) => zh)).toEqual([
+      '“受表彰”另有认定：查无表彰',
+      '对“被通报”的申诉成立：通报的确是别的支部',
+      '被通报：-4分 → 0分',
+      '总分：85.23分 → 89.23分',
+    ])
+    expect(mending.map(({ code }) => code)).toEqual(['1.1', '2'])
+    expect(await titlesOf(secretary, 'cases.handle')).toEqual(['考核整改：整改中'])
+  })
+
+  test('goes to the superior where everybody in the office had a hand in it; there a veto is lifted', async () => {
+    const above = await home.signIn('ORG_DEPARTMENT', '省委', { name: '省里人' })
+    const holders = await home.inside((ctx) => holdersOf(ctx, office.organisationId, ['ORG_DEPARTMENT']))
+    const { county } = home.node('甲县委')
+    const seat = { county, sessionId: sessions.second, path: home.node(units.second).path, name: '专家' }
+    const seats = holders.filter((id) => !experts.includes(id)).map((accountId) => ({ ...seat, accountId }))
+    await home.inside((ctx) => ctx.query(insert('assessments.seat', seats)))
+    const { id, waitsFor } = await appeal(second, atUnit('second'), '5', '事故与本单位无关')
+    expect(waitsFor).toMatchObject([{ name: { zh: '省委' } }])
+    await decide(above, home.node('省委').id, id, 'lift', { reason: '调查报告认定无责任' })
+    await tellAll(teller, office)
+    const { versions } = await second.call(contract.getOwnResult, { params: atUnit('second') })
+    expect(versions.map(({ band }) => band)).toEqual(['GOOD', 'AVERAGE'])
+  })
+})
+
+describe('when an expert turns out to be the brother of the secretary', () => {
+  test('the result is not final while the panel is at work; then it is told again, and the time to appeal begins anew', async () => {
+    await acceptResult(secretary, atUnit('first'))
+    expect(await own()).toMatchObject({ state: 'FINAL', appealUntil: null })
+    expect(await tasksOf(secretary, 'assessments.read')).toEqual([])
+    await expect(appeal(secretary, atUnit('first'), '2', '再想想')).rejects.toThrow('不能再申诉了')
+    setClock('2026-03-04T10:00:00+08:00')
+    await home.inside((ctx) =>
+      ctx.query(
+        sql`update assessments.seat set recused_at = ${ctx.now} where session_id = ${sessions.first} and account_id = ${experts[4]}`,
+      ),
+    )
+    await setState('first', 'CALIBRATING')
+    expect([(await own()).state, await tellAll(teller, office)]).toEqual(['REOPENED', 0])
+    await setState('first', 'SETTLED')
+    expect(await titlesOf(teller, 'assessments.tell')).toEqual(['考核结果有变化，请重新反馈'])
+    await tellAll(teller, office)
+    const { versions, appealUntil } = await own()
+    expect(appealUntil).toBe('2026-03-11')
+    expect(versions[0]).toMatchObject({ number: 3, total: 8692, causes: [{ zh: '有专家回避，其评分不再计入，专家组重新合议。' }] })
+    expect(await titlesOf(secretary, 'assessments.read')).toEqual(['2025年度考核：结果有更正'])
+  })
+})
+
+describe('what is to be put right', () => {
+  const mending = async () => (await own()).mending.map(({ code, state, stands }) => [code, state, stands?.zh])
+
+  test('is shown by the records where a formula gives it, and reported in a sentence where none does', async () => {
+    expect(await mending()).toEqual([
+      ['1.1', 'OPEN', '按2026年的记录，做到了0%。'],
+      ['2', 'OPEN', undefined],
+    ])
+    await holdThemeDay(recorder, secretary, home.node(units.first))
+    const caseId = (await own()).mending[1]?.caseId ?? ''
+    const { organisationId } = atUnit('first')
+    const { entries } = await secretary.call(getCase, { params: { organisationId, caseId } })
+    expect(JSON.stringify(entries)).toContain('多数党员能带头')
+    await decide(secretary, organisationId, caseId, 'finish', { done: '成立了党员抢险队' })
+    await expect(decide(fellow, office.organisationId, caseId, 'verify')).rejects.toThrow('SAME_PERSON')
+    await decide(teller, office.organisationId, caseId, 'verify')
+    expect(await mending()).toEqual([
+      ['1.1', 'VERIFIED', '按2026年的记录，做到了100%。'],
+      ['2', 'VERIFIED', '成立了党员抢险队'],
+    ])
+  })
+
+  test('is seen next year by the unit, the office and the panel', async () => {
+    const id = randomUUID()
+    await home.inside((ctx) =>
+      ctx.query(sql`
+        insert into assessments.assessment (county, id, organisation_id, organisation_name, path, year, title, state, scheme)
+        select county, ${id}, organisation_id, organisation_name, path, 2026, '2026年度考核', 'PUBLISHED', scheme from assessments.assessment`),
+    )
+    const sessionId = await plantSession(id, 'first', '532530000000')
+    const items = (await own()).mending
+    expect((await secretary.call(contract.getOwnResult, { params: { ...atUnit('first'), sessionId } })).lastYear).toEqual(items)
+    expect((await teller.call(contract.getResult, { params: { ...atOffice('first'), sessionId } })).lastYear).toEqual(items)
+    expect(await expert.call(contract.listLastYear, { params: { ...atOffice('first'), sessionId } })).toEqual({ items })
+    await home.inside(async (ctx) => {
+      await ctx.query(sql`delete from assessments.session where assessment_id = ${id}`)
+      await ctx.query(sql`delete from assessments.assessment where id = ${id}`)
+    })
+  })
+})
+
+describe('closing', () => {
+  let files: Map<string, Buffer>
+
+  test('waits until the last day for an appeal is over; a mark of the panel is corrected on that day', async () => {
+    await settle('third', { '1.1': 3333, '1.2': 6667 }, [5001, 6000, 7000])
+    await makeFinding(finder, atOffice('third'), '4', 300, '获省级表彰')
+    await tellAll(teller, office)
+    setClock('2026-03-11T23:50:00+08:00')
+    expect((await teller.refusal(contract.closeAssessment, { params: office, body: {} })).detail).toContain('2个已反馈，申诉期内')
+    expect(await teller.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'WRONG_STATE' })
+    const { id } = await appeal(town, atUnit('third'), '2', '连线中断，没有看到现场')
+    await decide(other, office.organisationId, id, 'uphold', { corrected: 41.11, reason: '补看了现场' })
+    await tellAll(teller, office)
+    const { versions } = await town.call(contract.getOwnResult, { params: atUnit('third') })
+    expect(versions[0]?.lines[2]).toMatchObject({ points: 4111, byAppeal: true })
+    await acceptResult(town, atUnit('third'))
+    setClock('2026-03-12T00:10:00+08:00')
+    await expect(appeal(secretary, atUnit('first'), '2', '晚了')).rejects.toThrow('申诉期到2026年3月11日为止')
+    expect(await titlesOf(teller, 'assessments.close')).toHaveLength(1)
+  })
+
+  test('ends the posts of experts, and nothing changes any more', async () => {
+    files = await closeAndArchive(teller, office)
+    // It names who gave which mark.
+    expect(await fellow.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'SAME_PERSON' })
+    await teller.call(contract.closeAssessment, { params: office, body: {} })
+    expect(await home.inside((ctx) => holdersOf(ctx, office.organisationId, ['EXPERT']))).toEqual([])
+    await expect(makeFinding(finder, atOffice('first'), '4', 100, '补一个')).rejects.toThrow('已经结束')
+    expect(await tasksOf(teller, 'assessments.')).toEqual([])
+  })
+
+  test('every version that was told is what other code counts from the raw rows', async () => {
+    const all = await home.inside((ctx) => recount(ctx))
+    expect(all).toHaveLength(7)
+    for (const { told, counted } of all) expect(told).toEqual(counted)
+  })
+
+  test('a unit is shown the rows of its result and no score; another is shown none', async () => {
+    const shown = async (name: string) => (await tablesShownIn(home, home.node(name).path)).join(' ')
+    expect([await shown(units.first), await shown('丙村党支部')]).toEqual(['acceptance appeal finding mending result seat session', ''])
+  })
+
+  test('the archive holds everything, units in the order of areas', () => {
+    const rows = (name: string) => JSON.parse(String(files.get(name))) as Record<string, unknown>[]
+    expect(rows('6_结果/各版结果.json').map((row) => `${String(row['unit_name'])}${String(row['number'])}`)).toEqual(
+      '甲村党支部1 甲村党支部2 甲村党支部3 乙村党支部1 乙村党支部2 甲镇党委1 甲镇党委2'.split(' '),
+    )
+    expect([rows('5_评分/评分和理由.json').length, rows('7_申诉和整改/申诉.json').length]).toEqual([12, 3])
+    expect([...files.keys()].filter((name) => name.endsWith('.pdf'))).toHaveLength(7)
+  })
+
+  test('one changed byte in any file of it is found, and so is whoever signs it anew', () => {
+    const { signers } = home.house.services.secrets
+    expect(faultsOfArchive(files, signers)).toEqual([])
+    for (const [name, content] of files) {
+      const changed = Buffer.from(content)
+      changed[content.length >> 1] = (content[content.length >> 1] ?? 0) ^ 1
+      expect(faultsOfArchive(new Map(files).set(name, changed), signers)).toEqual([name.replace('.sig', '.txt')])
+    }
+    const { publicKey, privateKey } = generateKeyPairSync('ed25519')
+    const forged = new Map(files)
+      .set('signer.pem', Buffer.from(publicKey.export({ type: 'spki', format: 'pem' })))
+      .set('SHA256SUMS.sig', sign(null, files.get('SHA256SUMS.txt') ?? Buffer.alloc(0), privateKey))
+    expect(faultsOfArchive(forged, signers)).toEqual(['signer.pem'])
+  })
+})

@@ -1,0 +1,137 @@
+/** Everything of a closed assessment as one zip: its rows as JSON, the letters, the checksum of each file, and the platform's signature over those. */
+import { createHash } from 'node:crypto'
+import { buffer } from 'node:stream/consumers'
+import { ZipFile } from 'yazl'
+import { bands } from '#contract/appraisal/assessments'
+import { fileName, workbook } from '#modules/portal/papers'
+import { cannot, type Context, outsideTransactions, type Services, sql } from '#platform'
+import { refuseOwnUnit } from '../findings.ts'
+import { letterName, writeLetter } from './letter.ts'
+import type { Sitting } from '../sessions/lifecycle.ts'
+import { drawsOf, presentDraw } from '../panels/draw.ts'
+import { writeSchedule } from '../panels/paper.ts'
+import { standingOf } from '../panels/plan.ts'
+import { type Assessment, sessionsOf } from '../read.ts'
+import { type Told, versionsOf } from './result.ts'
+
+/** Tables by what their file is called, each with its order. An expert's own pad and notes are no part of the record. */
+const ofAssessment: Readonly<Record<string, [table: string, order: string]>> = {
+  '1_方案/各版方案和试算': ['edition', 'x.number'],
+  '2_抽签/专家库': ['expert', 'x.name, x.account_id'],
+  '2_抽签/回避': ['conflict', 'x.declared_at, x.account_id, x.unit_id'],
+  '2_抽签/抽签和种子': ['draw', 'x.turn'],
+  '3_日程/排定的条件': ['plan', 'x.assessment_id'],
+  '8_述职评议/安排': ['appraisal', 'x.assessment_id'],
+  '8_述职评议/书记': ['secretary', 'x.area_code, x.unit_name'],
+}
+const ofSessions: typeof ofAssessment = {
+  '1_方案/意见和答复': ['comment', 'x.at, x.id'],
+  '2_抽签/各场的专家': ['seat', 'x.chairs desc, x.name, x.account_id'],
+  '2_抽签/补抽': ['vacancy', 'x.at, x.left_id'],
+  '4_场次/经过': ['step', 'x.turn'],
+  '4_场次/查阅记录': ['opening', 'x.at, x.id'],
+  '5_评分/评分和理由': ['score', 'x.turn, x.given_at, x.id'],
+  '6_结果/认定': ['finding', 'x.place'],
+  '6_结果/各版结果': ['result', 'x.number'],
+  '6_结果/无异议': ['acceptance', 'x.number'],
+  '7_申诉和整改/申诉': ['appeal', 'x.opened_at, x.id'],
+  '7_申诉和整改/整改': ['mending', 'x.code, x.id'],
+}
+
+const about = (title: string) => `${title}
+
+各单位按区划排列，不排名次。JSON 里的分值都是百分之一分：8750 是 87.5 分。各列的含义见平台源码的 docs/data-dictionary.md。
+Units stand in the order of areas. Numbers in JSON are hundredths: 8750 is 87.5. Columns are explained in docs/data-dictionary.md of the platform.
+
+怎样核对 / How to verify
+
+1. signer.pem 须与平台的公钥相同（审计员在“审计见证 › 平台公钥”看得到）。这一步不能省：改了文件的人也能换掉它。
+   signer.pem must be a key of the platform (its auditor reads them under “Witness”). Whoever changes a file can replace this one too.
+2. openssl pkeyutl -verify -pubin -inkey signer.pem -rawin -in SHA256SUMS.txt -sigfile SHA256SUMS.sig
+3. sha256sum -c SHA256SUMS.txt
+
+没有列在 SHA256SUMS.txt 里的文件不属于这份档案。/ A file that is not listed there is no part of it.
+`
+
+const asJson = (value: unknown) => Buffer.from(`${JSON.stringify(value, null, 2)}\n`)
+
+async function rowsOf(ctx: Context, { county, id }: Assessment): Promise<Map<string, Buffer>> {
+  const files = new Map<string, Buffer>()
+  const read = async (name: string, from: ReturnType<typeof sql>, more = sql`'{}'::jsonb`) => {
+    const rows = await ctx.query(sql<{ row: unknown }>`select (to_jsonb(x) - 'county' - 'path' || ${more})::text as row from ${from}`)
+    files.set(`${name}.json`, asJson(rows.map(({ row }) => JSON.parse(String(row)) as unknown)))
+  }
+  await read('1_方案/方案', sql`assessments.assessment x where county = ${county} and id = ${id}`)
+  await read(
+    '4_场次/时间和当时的记录',
+    sql`assessments.session x where county = ${county} and assessment_id = ${id} order by area_code, unit_name`,
+  )
+  for (const [name, [table, order]] of Object.entries(ofAssessment))
+    await read(
+      name,
+      sql`${sql.table(`assessments.${table}`)} x where county = ${county} and assessment_id = ${id} order by ${sql.raw(order)}`,
+    )
+  for (const [name, [table, order]] of Object.entries(ofSessions)) {
+    const from = sql`${sql.table(`assessments.${table}`)} x join assessments.session s on s.county = x.county and s.id = x.session_id
+      where s.county = ${county} and s.assessment_id = ${id} order by s.area_code, s.unit_name, s.id, ${sql.raw(order)}`
+    await read(name, from, sql`jsonb_build_object('unit_name', s.unit_name)`)
+  }
+  return files
+}
+
+type Unit = Sitting & { versions: Told[] }
+
+/** Bands alone: a column of totals would be sorted. */
+const overview = (title: string, units: readonly Unit[]) =>
+  workbook<Unit>(
+    '等次',
+    [
+      { head: '单位', width: 32, value: ({ session }) => session.unitName },
+      { head: '等次', width: 10, value: ({ versions: [last] }) => (last === undefined ? '未考核' : bands.words[last.feedback.band].zh) },
+      { head: '做得好的', width: 60, value: ({ versions: [last] }) => last?.feedback.strengths ?? '' },
+      { head: '改进建议', width: 60, value: ({ versions: [last] }) => last?.feedback.help ?? '' },
+    ],
+    units,
+    [title, '按区划排列，不排名次。'],
+  )
+
+function signed(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime: Date): Promise<Buffer> {
+  outsideTransactions('an archive')
+  const all = [...files].toSorted(([a], [b]) => (a < b ? -1 : 1))
+  const sums = Buffer.from(all.map(([path, content]) => `${createHash('sha256').update(content).digest('hex')}  ${path}\n`).join(''))
+  const { signature, publicKey } = secrets.sign(sums)
+  const proof = { 'SHA256SUMS.txt': sums, 'SHA256SUMS.sig': signature, 'signer.pem': Buffer.from(publicKey) }
+  const zip = new ZipFile()
+  for (const [path, content] of [...all, ...Object.entries(proof)])
+    zip.addBuffer(content, path, { mtime, compress: path.endsWith('.json') })
+  zip.end()
+  return buffer(zip.outputStream)
+}
+
+/** Not before it is closed: until then marks and the seed of the draw are not everybody's in the office to read. @returns what writes it */
+export async function readArchive(ctx: Context, services: Services, assessment: Assessment) {
+  if (assessment.state !== 'CLOSED')
+    throw cannot('WRONG_STATE', '考核结束以后才能打包。', 'The archive is made once the assessment is closed.')
+  const files = await rowsOf(ctx, assessment)
+  const units: Unit[] = []
+  for (const session of await sessionsOf(ctx, assessment)) {
+    // It names who gave which mark.
+    await refuseOwnUnit(ctx, session)
+    units.push({ session, assessment, versions: await versionsOf(ctx, session) })
+  }
+  const [schedule, draws] = await Promise.all([standingOf(ctx, assessment), drawsOf(ctx, assessment)])
+  ctx.audit({ operation: 'assessments.getArchive', county: assessment.county, subjectId: assessment.id, rows: units.length })
+  const title = `${assessment.organisationName}${assessment.title}档案`
+  return async () => {
+    for (const unit of units) {
+      // Two units may have one name.
+      const isTwin = units.some((other) => other !== unit && other.session.unitName === unit.session.unitName)
+      for (const told of unit.versions)
+        files.set(`6_结果/反馈意见书/${isTwin ? `${unit.session.id}/` : ''}${letterName(unit, told)}`, await writeLetter(unit, told))
+    }
+    if (schedule.plan) files.set('3_日程/日程.pdf', await writeSchedule(schedule, schedule.plan, draws.map(presentDraw), ctx.now))
+    files.set('6_结果/等次一览.xlsx', await overview(title, units))
+    files.set('说明.txt', Buffer.from(about(title)))
+    return { content: await signed(files, services, ctx.now), name: fileName([title], 'zip'), mediaType: 'application/zip' }
+  }
+}

@@ -1,0 +1,42 @@
+/** Closing an assessment: no result changes any more, and its experts' posts end. */
+import { resultStates } from '#contract/appraisal/results'
+import { cannot, type Context, type Sentence, type Services, sql, update } from '#platform'
+import { dismissExperts } from '../panels/pool.ts'
+import { type Assessment, officeOf, sessionsOf } from '../read.ts'
+import { type Standing, standingsOf } from './result.ts'
+
+/** What keeps it open. */
+export async function obstacleTo(
+  ctx: Context,
+  { county, id, state }: Assessment,
+  standings: readonly Standing[],
+): Promise<Sentence | null> {
+  if (state === 'CLOSED') return null
+  if (state !== 'BEGUN') return { zh: '考核还没有开始。', en: 'The assessment has not begun.' }
+  const open = standings.filter((each) => each.state !== 'FINAL')
+  if (open.length === 0) {
+    const appraising = sql`select from assessments.appraisal where county = ${county} and assessment_id = ${id} and state in ('DURING', 'AFTER')`
+    if ((await ctx.find(appraising)) === undefined) return null
+    return {
+      zh: '述职评议还没有反馈，反馈后才能结束。',
+      en: 'The secretaries have not been told their appraisal; it is closed after that.',
+    }
+  }
+  const counts = [...Map.groupBy(open, (each) => each.state)].map(([its, { length }]) => ({ ...resultStates.words[its], length }))
+  return {
+    zh: `各单位的结果都确定后才能结束：${counts.map(({ zh, length }) => `${length}个${zh}`).join('；')}。`,
+    en: `It is closed once all results are final. ${counts.map(({ en, length }) => `${en}: ${length}`).join('. ')}.`,
+  }
+}
+
+/** The assessment must be held by the transaction. @throws DomainError WRONG_STATE */
+export async function close(ctx: Context, services: Services, assessment: Assessment): Promise<void> {
+  const { county, id, state } = assessment
+  if (state === 'CLOSED') return
+  await ctx.query(sql`select from assessments.session where county = ${county} and assessment_id = ${id} order by id for no key update`)
+  const obstacle = await obstacleTo(ctx, assessment, await standingsOf(ctx, assessment, await sessionsOf(ctx, assessment)))
+  if (obstacle !== null) throw cannot('WRONG_STATE', obstacle.zh, obstacle.en)
+  await ctx.query(update('assessments.assessment', { county, id }, { state: 'CLOSED' }))
+  await dismissExperts(ctx, services, assessment)
+  ctx.happened('assessments.assessment.closed', officeOf(assessment), id)
+}

@@ -1,0 +1,110 @@
+/**
+ * What a unit puts right 整改: the lines of its result that say so. Where a formula gives the line, the same formula over the records since shows how it stands,
+ * and nobody reports anything. The others are cases (procedures/membership/assessmentMending.ts).
+ */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import { findPlaces } from '#modules/directory/agencies'
+import { type Consequences, moveByItself, openWithPast, readWhole } from '#modules/core/cases'
+import type { Mending } from '#contract/appraisal/results'
+import { cannot, type Context, insert, type Sentence, type Services, sql } from '#platform'
+import { type Chosen, stateOf } from '#procedures'
+import { dayOf, inPoints, isMet, type ToldLine } from '#rules'
+import { refuseOwnUnit } from '../findings.ts'
+import type { Sitting } from '../sessions/lifecycle.ts'
+import { measure } from '../measure.ts'
+import { type Assessment, assessmentOf, type Session } from '../read.ts'
+import { versionsOf } from './result.ts'
+
+type Item = z.output<typeof Mending>
+
+const casesOf = (ctx: Context, { county, id }: Session) =>
+  ctx.query(sql<Pick<Item, 'code' | 'state'> & { id: string; done: string | null }>`
+    select id, code, state, done from assessments.mending where county = ${county} and session_id = ${id} and state <> 'DROPPED'`)
+
+/** A line in one sentence: its sum, and what was said with it. */
+export function lineInWords({ sentence, reached, reason }: ToldLine): Sentence {
+  const said = reason ?? reached
+  return said === null ? sentence : { zh: `${sentence.zh}。${said}`, en: `${sentence.en}. ${said}` }
+}
+
+/** The office, as the cases of a result name it. */
+export const chosenOffice = ({ organisationId, organisationName }: Assessment): Chosen => ({
+  entryId: organisationId,
+  name: organisationName,
+  organisationId,
+})
+
+/** Opens the cases that a version asks for, and ends those that it no longer does. */
+export async function followMending(ctx: Context, services: Services, { session, assessment }: Sitting, lines: readonly ToldLine[]) {
+  const wanted = lines.filter(({ toMend, fromRecords }) => toMend && !fromRecords)
+  const there = await casesOf(ctx, session)
+  for (const { id } of there.filter(({ code }) => !wanted.some((line) => line.code === code)))
+    await moveByItself(ctx, services, await readWhole(ctx, services, sql`k.id = ${id}`, true), 'drop')
+  const [organisation = null] = await findPlaces(ctx, [session.unitId])
+  for (const line of wanted.filter(({ code }) => !there.some((one) => one.code === code))) {
+    const { county, id: sessionId, path } = session
+    const id = randomUUID()
+    await ctx.query(insert('assessments.mending', { county, id, sessionId, path, code: line.code, state: 'OPEN' }))
+    const answers = { office: chosenOffice(assessment), unit: session.unitName, indicator: line.name, problem: lineInWords(line) }
+    const by = { side: 'office', nodeId: assessment.organisationId, accountId: ctx.account.id, byName: ctx.account.name }
+    const rows = [{ id: randomUUID(), step: 'open', ...by, on: dayOf(ctx.now), answers }]
+    await openWithPast(ctx, services, { id, organisation, procedure: 'assessment-mending', rows })
+  }
+}
+
+export const ofMending: Partial<Consequences> = {
+  isOffered: () => Promise.resolve(false),
+  opens: () =>
+    Promise.reject(
+      cannot('NOT_ALLOWED', '整改事项随考核结果一起反馈，不单独写。', 'This is told with a result, and not written by itself.'),
+    ),
+  async brings(ctx, { id }, step) {
+    if (step !== 'verify' && step !== 'sendBack') return {}
+    const session = await ctx.get(sql<Session>`
+      select s.* from assessments.mending m join assessments.session s on s.county = m.county and s.id = m.session_id where m.id = ${id}`)
+    await refuseOwnUnit(ctx, session)
+    return {}
+  },
+  async moved(ctx, _services, { id, life }) {
+    await ctx.query(sql`update assessments.mending set state = ${stateOf(life)}, done = ${life.answers['done'] ?? null} where id = ${id}`)
+  },
+}
+
+function shownBy(year: number, { kind }: ToldLine, found: number | null): Sentence {
+  const [zh, en] =
+    found === null
+      ? ['还看不出来', 'nothing yet']
+      : kind === 'RECORDS'
+        ? [`做到了${inPoints(found)}%`, `${inPoints(found)}% is met`]
+        : found > 0
+          ? ['仍有这个问题', 'it is still so']
+          : ['没有这个问题', 'it is no longer so']
+  return { zh: `按${year}年的记录，${zh}。`, en: `By the records of ${year}, ${en}.` }
+}
+
+/** The records that count are those of the year after, as soon as it has begun. */
+export async function mendingOf(ctx: Context, { session, assessment }: Sitting): Promise<Item[]> {
+  const lines = (await versionsOf(ctx, session))[0]?.feedback.lines.filter(({ toMend }) => toMend) ?? []
+  if (lines.length === 0) return []
+  const year = Math.min(assessment.year + 1, Number(dayOf(ctx.now).slice(0, 4)))
+  const indicators = assessment.scheme.indicators.filter(({ code }) => lines.some((line) => line.code === code))
+  const measured = await measure(ctx, { ...assessment, year, scheme: { ...assessment.scheme, indicators } }, session)
+  const cases = await casesOf(ctx, session)
+  return lines.map((line): Item => {
+    const { code, name, kind, fromRecords } = line
+    const item = { code, name, problem: lineInWords(line) }
+    const found = measured[code] ?? null
+    if (fromRecords) return { ...item, state: isMet(kind, found) ? 'VERIFIED' : 'OPEN', stands: shownBy(year, line, found), caseId: null }
+    const { id = null, state = 'OPEN', done = null } = cases.find((one) => one.code === code) ?? {}
+    return { ...item, state, stands: done === null ? null : { zh: done, en: done }, caseId: id }
+  })
+}
+
+/** What the same office asked of the same unit a year before. */
+export async function lastYearOf(ctx: Context, { session: { county, unitId }, assessment }: Sitting): Promise<Item[]> {
+  const session = await ctx.find(sql<Session>`
+    select s.* from assessments.assessment a join assessments.session s on s.county = a.county and s.assessment_id = a.id
+    where a.county = ${county} and a.organisation_id = ${assessment.organisationId} and a.year = ${assessment.year - 1} and s.unit_id = ${unitId}`)
+  return session === undefined ? [] : mendingOf(ctx, { session, assessment: await assessmentOf(ctx, session) })
+}

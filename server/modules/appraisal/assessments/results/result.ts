@@ -1,0 +1,112 @@
+/**
+ * How it stands with a unit's result, and what it has been told.
+ *
+ * UNSETTLED until the panel has settled, then READY. Once TOLD it is open to appeal, APPEALED while one is decided, and FINAL when the time is over or the
+ * unit has no objection. Whenever scores, recusals or findings are more than the last version rests on, it is REOPENED while the panel is at work, then
+ * CHANGED until the next version is told. Nothing of this is stored: it follows from the rows.
+ */
+import type { z } from 'zod'
+import type { Feedback, Result, resultStates } from '#contract/appraisal/results'
+import { type Context, sql } from '#platform'
+import { nextWorkingDay } from '#procedures'
+import { type Band, count, dayOf } from '#rules'
+import type { Sitting } from '../sessions/lifecycle.ts'
+import type { Assessment, Session } from '../read.ts'
+
+export interface RestsOn {
+  scores: number
+  recusals: number
+  findings: number
+}
+
+export interface Told {
+  feedback: z.output<typeof Feedback>
+  restsOn: RestsOn
+  accountId: string
+  byName: string
+  toldAt: string
+}
+
+export interface Standing {
+  session: Session
+  state: (typeof resultStates)[number]
+  /** Of the last version; 0 before the first. */
+  number: number
+  band: Band | null
+  toldOn: string | null
+  appealUntil: string | null
+  restsOn: RestsOn
+  /** Goes on with whatever the result rests on. */
+  seen: number
+}
+
+interface Row {
+  session: string
+  now: RestsOn
+  then: RestsOn | null
+  number: number | null
+  band: Band | null
+  toldAt: string | null
+  isAccepted: boolean
+  isAppealed: boolean
+}
+
+export const sumOf = ({ scores, recusals, findings }: RestsOn): number => scores + recusals + findings
+
+/** By the calendar of the unit's place, as it is known today. Source: ASSESS-APPEAL. */
+export const appealEnds = ({ county, areaCode }: Session, toldOn: string): string =>
+  nextWorkingDay(toldOn, areaCode.slice(0, 6), count('ASSESS-APPEAL', 'workingDays', { on: toldOn, at: county }))
+
+/** In the order of the sessions. */
+export async function standingsOf(ctx: Context, assessment: Assessment, sessions: readonly Session[]): Promise<Standing[]> {
+  const its = sql`x.county = ${assessment.county} and x.session_id = s.id`
+  const rows = await ctx.query(sql<Row>`
+    select s.id as session, r.number, r.feedback ->> 'band' as band, r.rests_on as "then", r.told_at,
+      jsonb_build_object(
+        'scores', (select count(*) from assessments.score x where ${its}),
+        'recusals', (select count(recused_at) from assessments.seat x where ${its}),
+        'findings', (select count(*) from assessments.finding x where ${its})) as now,
+      exists (select from assessments.acceptance x where ${its} and x.number = r.number) as is_accepted,
+      exists (select from assessments.appeal x where ${its} and x.state = 'ASKED') as is_appealed
+    from unnest(${sessions.map(({ id }) => id)}::uuid[]) as s(id)
+    left join lateral (select * from assessments.result x where ${its} order by number desc limit 1) r on true`)
+  const byId = new Map(rows.map((row) => [row.session, row]))
+  return sessions.flatMap((session): Standing[] => {
+    const row = byId.get(session.id)
+    if (row === undefined) return []
+    const toldOn = row.toldAt === null ? null : dayOf(new Date(row.toldAt))
+    const ends = toldOn === null || row.isAccepted || assessment.state === 'CLOSED' ? null : appealEnds(session, toldOn)
+    const appealUntil = ends !== null && ends >= dayOf(ctx.now) ? ends : null
+    // A unit sees no scores, so it counts none.
+    const restsOn = { ...row.now, scores: Math.max(row.now.scores, row.then?.scores ?? 0) }
+    const state = stateOf(session, { ...row, now: restsOn }, appealUntil)
+    return [{ session, state, number: row.number ?? 0, band: row.band, toldOn, appealUntil, restsOn, seen: sumOf(restsOn) }]
+  })
+}
+
+function stateOf({ state }: Session, { now, then, isAppealed }: Row, appealUntil: string | null): Standing['state'] {
+  if (then === null) return state === 'SETTLED' ? 'READY' : 'UNSETTLED'
+  if (state !== 'SETTLED') return 'REOPENED'
+  if (sumOf(now) !== sumOf(then)) return 'CHANGED'
+  if (isAppealed) return 'APPEALED'
+  return appealUntil === null ? 'FINAL' : 'TOLD'
+}
+
+export async function resultStanding(ctx: Context, { assessment, session }: Sitting): Promise<Standing> {
+  const [standing] = await standingsOf(ctx, assessment, [session])
+  if (standing === undefined) throw new Error('a session without a standing')
+  return standing
+}
+
+export const isToTell = ({ state }: Pick<Standing, 'state'>): boolean => state === 'READY' || state === 'CHANGED'
+
+/** The newest first. */
+export const versionsOf = (ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<Told[]> =>
+  ctx.query(sql<Told>`
+    select feedback, rests_on, account_id, by_name, told_at from assessments.result where county = ${county} and session_id = ${id} order by number desc`)
+
+/** The oldest first. */
+export const appealsOf = (ctx: Context, { county, id }: Session) =>
+  ctx.query(sql<z.output<typeof Result>['appeals'][number]>`
+    select id as case_id, number, code, grounds, state, due_on, reason from assessments.appeal
+    where county = ${county} and session_id = ${id} order by opened_at, id`)

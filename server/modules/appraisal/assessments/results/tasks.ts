@@ -1,0 +1,77 @@
+/** What waits after scores are settled. Appeals and what is put right are cases, and stand on 今天 as all cases do. */
+import { holds } from '#contract/roles'
+import { type Context, type Sentence, sql, type Task } from '#platform'
+import { obstacleTo } from './closing.ts'
+import { assessmentOf, listHeld, type Session, sessionsOf } from '../read.ts'
+import { resultStanding, type Standing, standingsOf } from './result.ts'
+
+function unitsIn(standings: readonly Standing[]): Sentence {
+  const few = standings.slice(0, 2).map(({ session }) => session.unitName)
+  return standings.length > few.length
+    ? { zh: `${few.join('、')}等${standings.length}个单位`, en: `${few.join(', ')} and others, ${standings.length} in all` }
+    : { zh: few.join('、'), en: few.join(', ') }
+}
+
+async function ofOffice(ctx: Context): Promise<Task[]> {
+  const tasks: Task[] = []
+  for (const assessment of (await listHeld(ctx, ctx.post.node)).filter(({ state }) => state === 'BEGUN')) {
+    const standings = await standingsOf(ctx, assessment, await sessionsOf(ctx, assessment))
+    const add = (what: string, title: Sentence, note: Sentence, act: Sentence, [only, other]: readonly Standing[] = []) =>
+      tasks.push({
+        key: `assessments ${what} ${assessment.id}`,
+        kind: `assessments.${what}`,
+        title,
+        note,
+        act,
+        href:
+          `/console/results?assessment=${assessment.id}` + (only === undefined || other !== undefined ? '' : `&unit=${only.session.id}`),
+        postId: ctx.post.id,
+        since: null,
+        due: null,
+      })
+    const [ready, changed] = [standings.filter(({ state }) => state === 'READY'), standings.filter(({ state }) => state === 'CHANGED')]
+    const tell = { zh: '去反馈', en: 'Tell' }
+    if (ready.length > 0)
+      add('tell', { zh: '评分已定，请反馈考核结果', en: 'Scores are settled: tell the results' }, unitsIn(ready), tell, ready)
+    if (changed.length > 0)
+      add('tellAgain', { zh: '考核结果有变化，请重新反馈', en: 'A result has changed: tell it again' }, unitsIn(changed), tell, changed)
+    if ((await obstacleTo(ctx, assessment, standings)) === null) {
+      const title = { zh: '各单位的结果都已确定，可以结束考核', en: 'All results are final: close the assessment' }
+      add('close', title, { zh: assessment.title, en: assessment.title }, { zh: '去结束', en: 'Close it' })
+    }
+  }
+  return tasks
+}
+
+async function ofUnit(ctx: Context): Promise<Task[]> {
+  const sessions = await ctx.query(sql<Session>`
+    select s.* from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
+    where s.unit_id = ${ctx.post.node.id} and s.state = 'SETTLED' and a.state = 'BEGUN'`)
+  const tasks: Task[] = []
+  for (const session of sessions) {
+    const assessment = await assessmentOf(ctx, session)
+    const { state, number, toldOn, appealUntil } = await resultStanding(ctx, { session, assessment })
+    if (state !== 'TOLD') continue
+    tasks.push({
+      key: `assessments read ${session.id}`,
+      kind: 'assessments.read',
+      title:
+        number === 1
+          ? { zh: `${assessment.title}：结果已反馈`, en: `${assessment.title}: the result is there` }
+          : { zh: `${assessment.title}：结果有更正`, en: `${assessment.title}: the result was corrected` },
+      note: { zh: '逐项看一遍，有异议的可以申诉。', en: 'Read it point by point; you may appeal.' },
+      act: { zh: '看结果', en: 'Read it' },
+      href: `/assessed/${session.id}`,
+      postId: ctx.post.id,
+      since: toldOn,
+      due: appealUntil,
+    })
+  }
+  return tasks
+}
+
+export async function resultTasks(ctx: Context): Promise<Task[]> {
+  const role = ctx.caller.post?.role
+  if (role === undefined || !holds(role, 'answer:assessment', true)) return []
+  return [...(holds(role, 'run:assessment', true) ? await ofOffice(ctx) : []), ...(await ofUnit(ctx))]
+}

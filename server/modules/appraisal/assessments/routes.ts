@@ -1,0 +1,14 @@
+import * as contract from '#contract/appraisal/assessments'
+import { handle, type Handled } from '#platform'
+import { listAssessed, listHeld, present } from './read.ts'
+
+export const routes = (): Handled[] => [
+  handle(contract.listAssessments, async (ctx, { node }) => ({ items: (await listHeld(ctx, node)).map(present) })),
+  handle(contract.listAssessed, async (ctx, { node }) => ({
+    items: (await listAssessed(ctx, node)).map((each) => ({
+      ...present(each),
+      sessionId: each.sessionId,
+      sessionState: each.sessionState,
+    })),
+  })),
+]

@@ -1,0 +1,67 @@
+/** An assessment asks for nothing that is on record, and for no new material. Source: 国办函〔2026〕12号. */
+import { z } from 'zod'
+import { operations } from '#contract'
+import { assessed, type Indicator, type Scheme } from '#contract/appraisal/assessments'
+import { factsIn } from '#contract/appraisal/facts'
+import type { Operation } from '#contract/operation'
+import type { BurdenMeter } from '#contract/appraisal/schemes'
+
+const material =
+  /上传(?!下达)|截图|截屏|填报|报送|(提交|提供|另交|附上)[^，。；]{0,12}?(材料|台账|照片|图片|视频|报告|报表|表格|佐证|证明)|\bupload|\bscreenshot|\b(submit|hand in|send in)\b/gi
+/** Within the same clause. */
+const isDenied = /(不用|不必|无需|无须|不得|不要求|\bno\b|\bnot\b|\bnever\b)[^，。；,.;]*$/i
+
+/** Each text of an indicator, by its field. */
+export const textsOf = ({ name, about = '', rubric = [] }: z.output<typeof Indicator>): [field: string, text: string][] => [
+  ['name', name],
+  ['about', about],
+  ...rubric.map(({ words }): [string, string] => ['rubric', words]),
+]
+
+/** Where a text asks for it; saying that it is not asked for is no asking. */
+export const askedIn = (text: string, what = material): RegExpExecArray | undefined =>
+  text.matchAll(what).find(({ index }) => !isDenied.test(text.slice(0, index)))
+
+interface Shape {
+  type?: string
+  format?: string
+  properties?: Record<string, Shape>
+  additionalProperties?: Shape | boolean
+  items?: Shape
+  anyOf?: Shape[]
+  oneOf?: Shape[]
+}
+
+function fieldsOf(shape: Shape, name: string): { name: string; shape: Shape }[] {
+  const { properties = {}, additionalProperties: others, items, anyOf = [], oneOf = [] } = shape
+  const inner = [items ?? [], typeof others === 'object' ? others : [], anyOf, oneOf].flat().map((each): [string, Shape] => [name, each])
+  if (shape.type === 'object' || inner.length > 0)
+    return [...Object.entries(properties), ...inner].flatMap(([key, each]) => fieldsOf(each, key))
+  return shape.type === 'null' ? [] : [{ name, shape }]
+}
+
+/** What a page sends by itself: ids, and which version was seen. */
+const isTyped = ({ name, shape }: { name: string; shape: Shape }) =>
+  /file/i.test(name) || (shape.format !== 'uuid' && !['version', 'number', 'edition', 'turn'].includes(name))
+
+/** For each field that a unit can send: is it a figure or a file, which records give? Its own words are neither. */
+export const fieldsOfUnit = (among: readonly Operation[]): boolean[] =>
+  among
+    .filter(({ path, access }) => path.startsWith(assessed.path) || ('may' in access && access.may === assessed.access.may))
+    .flatMap(({ body, bodyType }) => {
+      if (bodyType === 'bytes') return [true]
+      const fields = body === undefined ? [] : fieldsOf(z.toJSONSchema(body, { io: 'input', unrepresentable: 'any' }) as Shape, '')
+      return fields.filter(isTyped).map(({ name, shape }) => /file/i.test(name) || shape.type === 'number' || shape.type === 'integer')
+    })
+
+let ofContract: boolean[] | undefined
+
+export function meterOf({ indicators }: z.output<typeof Scheme>): z.output<typeof BurdenMeter> {
+  ofContract ??= fieldsOfUnit(operations)
+  const asking = indicators.filter((each) => textsOf(each).some(([, text]) => askedIn(text) !== undefined)).length
+  return {
+    twice: ofContract.filter(Boolean).length + asking,
+    fields: ofContract.length + asking,
+    read: new Set(indicators.flatMap(({ formula }) => factsIn(formula))).size,
+  }
+}

@@ -1,0 +1,195 @@
+/** The period in which units say what they think of a scheme, and the office answers each. Source: ASSESS-COMMENTS. */
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import * as contract from '#contract/appraisal/schemes'
+import {
+  cannot,
+  type Context,
+  DomainError,
+  holdersOf,
+  insert,
+  type Node,
+  type Notice,
+  sentAgain,
+  sql,
+  takeBack,
+  type Task,
+  tell,
+  update,
+} from '#platform'
+import { addWorkingDays, count, dayInWords, dayOf } from '#rules'
+import { answering, type Assessment, getAssessed, getAssessment } from '../read.ts'
+import { commentsOf, periodOf, unitsOf, workOn } from './progress.ts'
+
+/** Of one unit in one assessment. */
+const mostComments = 30
+
+/** Tells those who answer for each unit. @param notice `once` is said of each session @param only this session */
+export async function tellUnits(
+  ctx: Context,
+  assessment: Assessment,
+  notice: Omit<Notice, 'accountId' | 'because' | 'href'>,
+  only?: string,
+) {
+  const { organisationName } = assessment
+  for (const { id, sessionId, name } of await unitsOf(ctx, assessment)) {
+    if (only !== undefined && only !== sessionId) continue
+    const because = { zh: `${name}由${organisationName}考核。`, en: `${name} is assessed by ${organisationName}.` }
+    await tell(ctx, await holdersOf(ctx, id, answering), {
+      ...notice,
+      because,
+      href: `/assessed/${sessionId}`,
+      once: `${notice.once}:${sessionId}`,
+    })
+  }
+}
+
+const askedOnce = (consulted: number | null) => `assessments.toComment:${consulted}`
+
+/** Nobody is asked for comments any more. */
+export async function stopAsking(ctx: Context, assessment: Assessment): Promise<void> {
+  const [{ consulted }, units] = await Promise.all([periodOf(ctx, assessment), unitsOf(ctx, assessment)])
+  await takeBack(
+    ctx,
+    units.map(({ sessionId }) => `${askedOnce(consulted)}:${sessionId}`),
+  )
+}
+
+/** Opens a period; what was said in an earlier one does not shorten it. */
+export async function askForComments(ctx: Context, assessment: Assessment, edition: number): Promise<void> {
+  const { county, id, title } = assessment
+  const today = dayOf(ctx.now)
+  const commentsUntil = addWorkingDays(today, count('ASSESS-COMMENTS', 'workingDays', { on: today, at: county }), county)
+  const until = dayInWords(commentsUntil, today)
+  await stopAsking(ctx, assessment)
+  await ctx.query(update('assessments.assessment', { county, id }, { state: 'CONSULTING', commentsUntil, consulted: edition }))
+  await tellUnits(ctx, assessment, {
+    kind: 'assessments.toComment',
+    title: { zh: `“${title}”方案征求意见`, en: `Comments are asked on the scheme of “${title}”` },
+    body: { zh: `请在${until.zh}前看一看。没有意见的按一下就行。`, en: `Look at it by ${until.en}. One press if you have none.` },
+    once: askedOnce(edition),
+  })
+}
+
+export async function ownComments(ctx: Context, unit: Node, sessionId: string): Promise<ReturnsOf<typeof contract.listOwnSchemeComments>> {
+  const { assessment } = await getAssessed(ctx, unit, sessionId)
+  const [{ commentsUntil }, units, items] = await Promise.all([
+    periodOf(ctx, assessment),
+    unitsOf(ctx, assessment),
+    commentsOf(ctx, assessment, sql`s.id = ${sessionId}`),
+  ])
+  const isOpen = assessment.state === 'CONSULTING' && commentsUntil !== null && dayOf(ctx.now) <= commentsUntil
+  return { until: isOpen ? commentsUntil : null, hasSpoken: units.some((each) => each.sessionId === sessionId && each.hasSpoken), items }
+}
+
+/** @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE */
+export async function comment(ctx: Context, unit: Node, sessionId: string, { id, text }: BodyOf<typeof contract.commentOnScheme>) {
+  const { assessment, session } = await getAssessed(ctx, unit, sessionId)
+  const { county } = session
+  // So that none arrives in the moment in which the scheme is published.
+  await getAssessment(ctx, { county, id: assessment.organisationId }, assessment.id, { lock: true })
+  const before = await ctx.find(
+    sql<{
+      sessionId: string
+      text: string | null
+    }>`select session_id, text from assessments.comment where county = ${county} and id = ${id}`,
+  )
+  if (sentAgain(before, { sessionId }, { text }) !== undefined) return
+  const [{ until, hasSpoken, items }, { consulted }] = await Promise.all([ownComments(ctx, unit, sessionId), periodOf(ctx, assessment)])
+  if (until === null)
+    throw cannot(
+      'WRONG_STATE',
+      '征求意见已经结束。对考核结果有异议的，到时可以申诉。',
+      'The period for comments is over. The result can be appealed against.',
+    )
+  if (text === null && hasSpoken) return
+  if (items.length >= mostComments)
+    throw cannot(
+      'WRONG_STATE',
+      `已经提了${mostComments}条，其余的请直接联系考核单位。`,
+      `That makes ${mostComments}; for more, speak to those who assess.`,
+    )
+  const row = { county, id, sessionId, path: session.path, consulted, text, byName: ctx.account.name }
+  // Another unit's comment of this id cannot be seen from here.
+  if ((await ctx.find(sql`${insert('assessments.comment', row)} on conflict do nothing returning id`)) === undefined)
+    throw new DomainError('ID_TAKEN')
+  await takeBack(ctx, [`${askedOnce(consulted)}:${sessionId}`])
+  ctx.happened('assessments.comment.made', unit, sessionId)
+}
+
+/** Each is answered once. @throws DomainError NOT_FOUND, WRONG_STATE */
+export async function answerComment(ctx: Context, office: Node, assessmentId: string, said: BodyOf<typeof contract.answerSchemeComment>) {
+  const { commentId, answer } = said
+  const assessment = await getAssessment(ctx, office, assessmentId, { lock: true })
+  const { county, title } = assessment
+  const before = await ctx.get(sql<{ sessionId: string; answer: string | null }>`
+    select c.session_id, c.answer from assessments.comment c join assessments.session s on s.county = c.county and s.id = c.session_id
+    where c.county = ${county} and c.id = ${commentId} and s.assessment_id = ${assessmentId} and c.text is not null`)
+  if (before.answer === answer) return
+  if (before.answer !== null) throw cannot('WRONG_STATE', '这条意见已经答复过了。', 'This comment has its answer already.')
+  await ctx.query(
+    sql`update assessments.comment set answer = ${answer}, answered_by = ${ctx.account.name} where county = ${county} and id = ${commentId}`,
+  )
+  ctx.happened('assessments.comment.answered', office, before.sessionId)
+  const told = { zh: `对“${title}”方案的意见有了答复`, en: `Your comment on “${title}” is answered` }
+  const notice = { kind: 'assessments.answered', title: told, body: { zh: answer, en: answer }, once: `assessments.answered:${commentId}` }
+  await tellUnits(ctx, assessment, notice, before.sessionId)
+}
+
+type Waiting = Omit<Task, 'postId' | 'since'>
+
+async function ofUnit(ctx: Context, unit: Node): Promise<Waiting[]> {
+  const asked = await ctx.query(sql<{ id: string; title: string; commentsUntil: string }>`
+    select s.id, a.title, a.comments_until from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
+    where s.unit_id = ${unit.id} and a.state = 'CONSULTING' and a.comments_until >= ${dayOf(ctx.now)}
+      and not exists (select from assessments.comment c where c.county = s.county and c.session_id = s.id and c.consulted = a.consulted)`)
+  return asked.map(({ id, title, commentsUntil }) => ({
+    key: `assessments comment ${id}`,
+    kind: 'assessments.comment',
+    title: { zh: `对“${title}”方案提意见`, en: `Comment on the scheme of “${title}”` },
+    note: {
+      zh: '能看到按这个方案本单位现在的情况。没有意见的按一下就行。',
+      en: 'You see how your unit stands by it. One press if you have no comment.',
+    },
+    act: { zh: '看方案', en: 'See it' },
+    href: `/assessed/${id}`,
+    due: commentsUntil,
+  }))
+}
+
+async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
+  const open = await ctx.query(sql<Assessment>`
+    select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and state in ('DRAFT', 'CONSULTING')`)
+  return (await Promise.all(open.map((each) => workOn(ctx, each)))).flatMap(({ assessment: { id, title }, next }) => {
+    if (next === null || next.step === 'WAIT') return []
+    const act = contract.schemeSteps.words[next.step]
+    const what = { zh: `${title}：${act.zh}`, en: `${title}: ${act.en}` }
+    const href = `/console/scheme?assessment=${id}` + (next.step === 'ANSWER' ? '&part=comments' : '')
+    return [{ key: `assessments scheme ${id}`, kind: 'assessments.scheme', title: what, note: next.says, act, href, due: null }]
+  })
+}
+
+/** From the day on which last year's scheme was drafted, until there is one for this year. */
+async function toDraft(ctx: Context, office: Node): Promise<Waiting[]> {
+  const year = Number(dayOf(ctx.now).slice(0, 4))
+  const its = sql`a.county = ${office.county} and a.organisation_id = ${office.id}`
+  const former = await ctx.find(sql`
+    select from assessments.assessment a join assessments.edition e on e.county = a.county and e.assessment_id = a.id and e.number = 1
+    where ${its} and a.year = ${year - 1} and e.at + interval '1 year' <= ${ctx.now}
+      and not exists (select from assessments.assessment a where ${its} and a.year = ${year})`)
+  if (former === undefined) return []
+  const title = { zh: `起草${year}年的考核方案`, en: `Draft the assessment scheme of ${year}` }
+  const note = { zh: '去年这时候已经开始了。可以照上一年的起草。', en: 'By now last year it was under way. That scheme can be taken over.' }
+  const act = { zh: '去起草', en: 'Draft it' }
+  return [
+    { key: `assessments draft ${office.id} ${year}`, kind: 'assessments.draft', title, note, act, href: '/console/scheme', due: null },
+  ]
+}
+
+export async function schemeTasks(ctx: Context): Promise<Task[]> {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'answer:assessment', true)) return []
+  const parts = holds(post.role, 'run:assessment', true) ? [ofUnit, ofOffice, toDraft] : [ofUnit]
+  const all = await Promise.all(parts.map((part) => part(ctx, post.node)))
+  return all.flat().map((task) => ({ ...task, postId: post.id, since: null }))
+}

@@ -1,0 +1,103 @@
+/** How far a scheme has come, and what is to be done next. */
+import type { z } from 'zod'
+import type { SchemeComment, SchemeWork, Simulation } from '#contract/appraisal/schemes'
+import { directlyBelow } from '#modules/directory/organisations'
+import { type Context, type RawBuilder, sql } from '#platform'
+import { dayInWords, dayOf, type Sentence } from '#rules'
+import { meterOf } from './burden.ts'
+import { type Fault, faultInWords, faultsOf } from './validate.ts'
+import { type Assessment, present } from '../read.ts'
+
+export type Work = z.output<typeof SchemeWork>
+
+/** The period for comments; both null before the first. */
+export const periodOf = (ctx: Context, { county, id }: Assessment) =>
+  ctx.get(sql<{ commentsUntil: string | null; consulted: number | null }>`
+    select comments_until, consulted from assessments.assessment where county = ${county} and id = ${id}`)
+
+/** The units that are assessed, in the order of areas. `hasSpoken`: in the last period for comments. */
+export const unitsOf = (ctx: Context, { county, id }: Assessment) =>
+  ctx.query(sql<{ id: string; sessionId: string; name: string; path: string; isEnded: boolean; isDrawn: boolean; hasSpoken: boolean }>`
+    select s.unit_id as id, s.id as session_id, s.unit_name as name, s.path, o.dissolved_on is not null as is_ended,
+      s.panel is not null or s.starts_at is not null as is_drawn,
+      exists (select from assessments.comment c where c.county = s.county and c.session_id = s.id and c.consulted = a.consulted) as has_spoken
+    from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
+    join organisations.organisation o on o.id = s.unit_id
+    where s.county = ${county} and s.assessment_id = ${id} order by s.area_code, s.unit_name`)
+
+/** The oldest first. @param which of the session `s` */
+export const commentsOf = (ctx: Context, { county }: Assessment, which: RawBuilder<unknown>) =>
+  ctx.query(sql<z.output<typeof SchemeComment>>`
+    select c.id, s.unit_name, c.by_name, c.at, c.text, c.answer, c.answered_by
+    from assessments.comment c join assessments.session s on s.county = c.county and s.id = c.session_id
+    where s.county = ${county} and ${which} order by c.at, c.id`)
+
+const ofUnits = (zh: string, en: string): Fault => ({ place: null, field: 'units', says: { zh, en } })
+
+function faultsOfUnits(units: Awaited<ReturnType<typeof unitsOf>>): Fault[] {
+  if (units.length === 0) return [ofUnits('还没有选被考核的单位。', 'No unit is chosen yet.')]
+  return units
+    .filter(({ isEnded }) => isEnded)
+    .map(({ name }) => ofUnits(`${name}已经撤销或合并，请不再考核它。`, `${name} was dissolved or merged; take it out.`))
+}
+
+function nextOf({ assessment, faults, simulation, comments, commentsUntil, units }: Omit<Work, 'next'>, today: string): Work['next'] {
+  const { state, scheme, year } = assessment
+  const step = (which: NonNullable<Work['next']>['step'], zh: string, en: string) => ({ step: which, says: { zh, en } })
+  if (state !== 'DRAFT' && state !== 'CONSULTING') return null
+  if (faults[0] !== undefined) return { step: 'MEND', says: faultInWords(scheme, faults[0]) }
+  if (simulation === null)
+    return step(
+      'SIMULATE',
+      `这一版还没有试算：先用${year - 1}年的记录看看它对各单位的影响。`,
+      `This version is not simulated: first see what it makes of the records of ${year - 1}.`,
+    )
+  if (state === 'DRAFT' || commentsUntil === null)
+    return step('CONSULT', '发布之前，先征求被考核单位的意见。', 'Before it is published, ask the units for their comments.')
+  const open = comments.filter(({ text, answer }) => text !== null && answer === null).length
+  if (open > 0)
+    return step(
+      'ANSWER',
+      `还有${open}条意见没有答复，答复后才能发布。`,
+      `Comments without an answer: ${open}. Answer them before publishing.`,
+    )
+  const [silent, until] = [units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).length, dayInWords(commentsUntil, today)]
+  return silent > 0 && today <= commentsUntil
+    ? step(
+        'WAIT',
+        `意见征求到${until.zh}，还有${silent}个单位没有回复。都回复了就可以提前发布。`,
+        `Comments are open until ${until.en}; units yet to reply: ${silent}. Once all have, it can be published sooner.`,
+      )
+    : step('PUBLISH', '已经试算，意见都已答复，可以发布。', 'It is simulated and every comment is answered: it can be published.')
+}
+
+export async function workOn(ctx: Context, assessment: Assessment): Promise<Work> {
+  const { county, id, organisationId, scheme, state } = assessment
+  const [editions, { commentsUntil }, chosen, offered, comments] = await Promise.all([
+    ctx.query(sql<Work['editions'][number] & { changes: Sentence[]; simulation: z.output<typeof Simulation> | null }>`
+      select number, by_name, at, changes, published_at is not null as is_published, case when number = max(number) over () then simulation end as simulation
+      from assessments.edition where county = ${county} and assessment_id = ${id} order by number desc`),
+    periodOf(ctx, assessment),
+    unitsOf(ctx, assessment),
+    ctx.query(sql<{ id: string; name: string }>`
+      select id, name from (
+        select id, short_name as name, area_code from (${directlyBelow([organisationId])}) o where kind <> 'GROUP'
+          and id not in (select unit_id from assessments.session where county = ${county} and assessment_id = ${id})
+        union all select unit_id, unit_name, area_code from assessments.session where county = ${county} and assessment_id = ${id}) u
+      order by area_code, name`),
+    commentsOf(ctx, assessment, sql`s.assessment_id = ${id}`),
+  ])
+  const known = new Map(chosen.map((unit) => [unit.id, unit]))
+  const work = {
+    assessment: present(assessment),
+    edition: editions[0]?.number ?? 1,
+    editions: editions.map(({ simulation: _simulation, ...each }) => each),
+    units: offered.map((unit) => ({ ...unit, isChosen: known.has(unit.id), hasSpoken: known.get(unit.id)?.hasSpoken ?? false })),
+    faults: state === 'BEGUN' || state === 'CLOSED' ? [] : [...faultsOf(scheme), ...faultsOfUnits(chosen)],
+    simulation: editions[0]?.simulation ?? null,
+    commentsUntil,
+    comments,
+    meter: meterOf(scheme),
+  }
+  return { ...work, next: nextOf(work, dayOf(ctx.now)) }
+}

@@ -1,0 +1,343 @@
+/**
+ * Given a county that assesses two townships: its scheme from the draft to the lock, and what the records of their branches make of it.
+ *
+ * Seen to fail: with periods that are not yet due counted, with ended branches left out, with a simulation of an older version accepted, with the figures
+ * not kept, with a draft shown to its unit, with last year's duties read as of today, and with a division by zero that gives a number.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { z } from 'zod'
+import { operations } from '#contract'
+import { assessed, listAssessed } from '#contract/appraisal/assessments'
+import { facts } from '#contract/appraisal/facts'
+import { listNotifications } from '#contract/portal/notifications'
+import { putChange } from '#contract/directory/organisations'
+import * as contract from '#contract/appraisal/schemes'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person, type Planted } from '#test-app'
+import { inNameOf, setClock, sql, transact } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { agreed } from '../../../../test/approvals.ts'
+import { assess, collect, nameClerks } from '../../../../test/dues.ts'
+import { holdThemeDay } from '../../../../test/gathering.ts'
+import { addressOfUnit, changed, commentOn, draftScheme, type Of, publishAtOnce } from '../../../../test/scheme.ts'
+import { openAt, stepAt } from '../../../../test/transfer.ts'
+import { fieldsOfUnit, meterOf } from './burden.ts'
+import { recordsOf } from '../facts.ts'
+import { faultsOf } from './validate.ts'
+import { compile } from './formula.ts'
+import { measure } from '../measure.ts'
+import { getSession } from '../read.ts'
+import { standardScheme } from './defaultScheme.ts'
+
+const withOne = (code: string, more: object) => ({
+  ...standardScheme,
+  indicators: standardScheme.indicators.map((each) => (each.code === code ? { ...each, ...more } : each)),
+})
+
+describe('a formula', () => {
+  test.for([
+    ['themeMet / themeOwed', 0.75],
+    ['1 / 2 + min(themeMet, 2, 5) * -1', -1.5],
+    ['themeMet / terms', null],
+    ['min(1, themeMet / terms)', null],
+    ['themeMet / terms > 0 ? 1 : 0', null],
+    ['terms == 0 ? 1 : themeMet / terms', 1],
+    ['!(terms > 0 && themeMet / terms > 1) ? 2 : 3', 2],
+  ] as const)('%s gives %s', ([formula, gives]) => {
+    expect(compile(formula, 'number')({ themeMet: 3, themeOwed: 4, terms: 0 })).toBe(gives)
+  })
+
+  test.for([
+    ['themeMet / »themeOwd«', '是不是 themeOwed'],
+    ['themeMet »÷« themeOwed', '写成“/”'],
+    ['min»（«1, themeMet)', '写成“(”'],
+    ['(themeMet / themeOwed»«', '还没有写完'],
+    ['»themeMet > 3«', '应当是数字'],
+    ['1 + »[1, 2].map(x, [1, 2].map(y, x * y))«', '不能有循环'],
+    ['themeMet / »units["乙镇"].themeMet«', '不能读别的单位'],
+    ['»constructor«', '没有“constructor”'],
+    [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '太复杂'],
+  ] as const)('%s is refused at its characters', ([marked, says]) => {
+    const [from, to] = [marked.indexOf('»'), marked.indexOf('«') - 1]
+    expect(faultsOf(withOne('1.3', { formula: marked.replaceAll(/[»«]/g, '') }))).toEqual([
+      {
+        place: 3,
+        field: 'formula',
+        span: { from, to: Math.max(to, from + 1) },
+        says: { zh: expect.stringContaining(says) as string, en: expect.stringMatching(/[a-z]{4}/) as string },
+      },
+    ])
+  })
+})
+
+describe('nothing is typed twice', () => {
+  test('no field of a unit takes a figure or a file, and one that did would be counted', () => {
+    expect([faultsOf(standardScheme), meterOf(standardScheme).twice]).toEqual([[], 0])
+    expect(fieldsOfUnit(operations)).toContain(false)
+    const body = z.object({ id: z.uuid(), words: z.string(), held: z.array(z.object({ count: z.int() })), fileIds: z.array(z.uuid()) })
+    expect(fieldsOfUnit([{ ...contract.commentOnScheme, path: `${assessed.path}/report`, body }])).toEqual([false, true, true])
+  })
+
+  test.for([
+    ['请上传会议照片', 1, '不向单位另要材料'],
+    ['不提供学习平台截图的不得分', 1, '不向单位另要材料'],
+    ['按党员学习时长评分', 0, '不能作为考核依据'],
+    ['看上传下达是否畅通，不用另交材料', 0, undefined],
+  ] as const)('an indicator that says %s', ([about, twice, says]) => {
+    const scheme = withOne('3.1', { about })
+    expect(meterOf(scheme).twice).toBe(twice)
+    expect(faultsOf(scheme).map((fault) => fault.says.zh)).toEqual(says === undefined ? [] : [expect.stringContaining(says)])
+  })
+})
+
+const county = '532530'
+const tree: Planted[] = [
+  { name: '县委', kind: 'LOCAL_COMMITTEE', above: null, county },
+  { name: '甲镇', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county, areaCode: `${county}102000` },
+  { name: '乙镇', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county, areaCode: `${county}101000` },
+  { name: '一支部', kind: 'BRANCH', above: '甲镇', county },
+  { name: '二支部', kind: 'BRANCH', above: '乙镇', county },
+]
+const year = new Date().getFullYear() + 1
+
+let home: OpenTestHouse
+let office: Person
+let first: Person
+let second: Person
+let params: Of
+
+const idOf = (name: string) => home.node(name).id
+const work = () => office.call(contract.getScheme, { params })
+const save = async (...changes: [Parameters<typeof changed>[1]]) =>
+  office.call(contract.putScheme, { params, body: changed(await work(), ...changes) })
+const tasksOf = async (who: Person) =>
+  (await who.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('assessments.')).map(({ act }) => act.zh)
+const noticesOf = async (who: Person) => (await who.call(listNotifications)).items.filter(({ kind }) => kind.startsWith('assessments.'))
+
+async function on(day: string): Promise<void> {
+  setClock(`${day}T10:00:00+08:00`)
+  office = await home.signIn('ORG_DEPARTMENT', '县委', { name: '王海燕' })
+  first = await home.signIn('COMMITTEE_ADMIN', '甲镇')
+  second = await home.signIn('COMMITTEE_ADMIN', '乙镇')
+}
+
+const themeDayAt = async (name: string) =>
+  holdThemeDay(await home.signIn('RECORDER', name), await home.signIn('BRANCH_SECRETARY', name), home.node(name))
+
+// Both branches come in July and hold its theme day; only 一支部 holds that of August. In September it is merged into 二支部, of the other township.
+beforeAll(async () => {
+  home = await openTestHouse(tree)
+  await on(`${year}-07-01`)
+  await home.addMembers('一支部', 3)
+  const [branch, [memberId = '']] = [home.node('二支部'), await home.addMembers('二支部', 3)]
+  for (const name of ['一支部', '二支部']) await themeDayAt(name)
+  const clerk = await home.signIn('BRANCH_SECRETARY', branch)
+  await nameClerks(clerk, branch)
+  await assess(clerk, branch, memberId, { fen: 300_000 })
+  await collect(clerk, branch, [memberId])
+  const { name } = await home.inside((ctx) => ctx.get(sql<{ name: string }>`select name from members.member where id = ${memberId}`))
+  const item = (dueOn: string) => ({ year: String(year), problem: '排班晚', measure: '提前', owner: { memberId, name }, dueOn })
+  const hand = { who: clerk, at: branch }
+  const done = await openAt(hand, 'rectification', item(`${year}-08-01`))
+  for (const dueOn of [`${year}-08-01`, `${year}-12-20`]) await openAt(hand, 'rectification', item(dueOn))
+  await stepAt({ who: await home.signIn('RECORDER', branch, { memberId }), at: branch }, done, 'finish', { done: '改了' })
+  await stepAt(hand, done, 'verify', { verdict: '属实' })
+  await on(`${year}-08-10`)
+  await themeDayAt('一支部')
+  await on(`${year}-09-10`)
+  const change = { kind: 'MERGE', into: branch.id } as const
+  const body = { documentNo: '组9号', decidedOn: `${year}-09-10`, effectiveOn: `${year}-09-10`, change }
+  const asked = { params: { organisationId: idOf('一支部'), changeId: randomUUID() }, body }
+  await agreed(await home.signIn('ORG_DEPARTMENT', '县委', { name: '王五' }), () => office.call(putChange, asked))
+  await home.catchUp()
+  await on(`${year}-10-20`)
+})
+afterAll(() => home.close())
+
+describe('a scheme', () => {
+  test('is drafted once a year, for those directly below, who see nothing of it', async () => {
+    const at = { organisationId: idOf('县委'), assessmentId: randomUUID() }
+    expect(await office.refusal(contract.draftAssessment, { params: at, body: { year, from: 'FORMER' } })).toMatchObject({
+      code: 'NO_FORMER',
+    })
+    params = await draftScheme(office, idOf('县委'), year)
+    expect(await office.call(contract.draftAssessment, { params, body: { year, from: 'STANDARD' } })).toMatchObject({
+      edition: 1,
+      units: [
+        { name: '乙镇', isChosen: true },
+        { name: '甲镇', isChosen: true },
+      ],
+      faults: [],
+      next: { step: 'SIMULATE' },
+    })
+    expect(await tasksOf(office)).toEqual(['试算'])
+    expect(await office.refusal(contract.draftAssessment, { params: at, body: { year, from: 'STANDARD' } })).toMatchObject({
+      code: 'YEAR_TAKEN',
+    })
+    expect((await first.call(listAssessed, { params: { organisationId: idOf('甲镇') } })).items).toEqual([])
+    for (const [name, says] of [
+      ['县委', '不能考核自己'],
+      ['一支部', '现有的下级'],
+      ['二支部', '已经算在乙镇里'],
+    ] as const) {
+      const body = changed(await work())
+      const { detail } = await office.refusal(contract.putScheme, { params, body: { ...body, unitIds: [...body.unitIds, idOf(name)] } })
+      expect(detail).toContain(says)
+    }
+  })
+
+  test('whose weights sum to 99.9 is saved, says what is missing, and goes no further', async () => {
+    const body = changed(await work(), { '1.1': { weight: 1390 } })
+    await office.call(contract.putScheme, { params, body })
+    const { edition, editions, faults } = await office.call(contract.putScheme, { params, body })
+    expect(editions).toMatchObject([{ number: 2, byName: '王海燕', changes: [{ zh: '1.1 支部党员大会：分值 14 → 13.9' }] }, { number: 1 }])
+    expect(faults).toMatchObject([{ says: { zh: '分值合计99.9分，还差0.1分才到100分。' } }])
+    for (const step of [contract.simulateScheme, contract.consultOnScheme, contract.publishScheme])
+      expect(await office.refusal(step, { params, body: { edition } })).toMatchObject({ code: 'SCHEME_FAULTY', detail: faults[0]?.says.zh })
+    expect(await office.refusal(contract.putScheme, { params, body: { ...body, title: '别的' } })).toMatchObject({ code: 'STALE_VERSION' })
+    expect((await office.call(contract.getSchemeEdition, { params, query: { number: 1 } })).scheme).toEqual(standardScheme)
+    await save({ '1.1': { weight: 1400 } })
+  })
+
+  test('takes no formula of 10 MB, nor of 501 characters', async () => {
+    const before = await work()
+    const refusal = (length: number) =>
+      office.refusal(contract.putScheme, { params, body: changed(before, { '1.1': { formula: '1'.repeat(length) } }) })
+    expect(await refusal(10_000_000)).toMatchObject({ code: 'TOO_LARGE' })
+    expect(await refusal(501)).toMatchObject({ fields: [{ path: 'body.scheme.indicators.1.formula', message: '公式最多 500 个字符' }] })
+  })
+
+  test('is published after comments that are each answered, and a simulation of that very version', async () => {
+    const why = async () => (await office.refusal(contract.publishScheme, { params, body: { edition: (await work()).edition } })).detail
+    const body = { edition: 3 }
+    await office.call(contract.simulateScheme, { params, body })
+    expect(await why()).toContain('先征求')
+    for (let n = 0; n < 2; n += 1) await office.call(contract.consultOnScheme, { params, body })
+    expect([await tasksOf(first), await tasksOf(office), (await noticesOf(first)).length]).toEqual([['看方案'], [], 1])
+    const said = { params: await addressOfUnit(first, idOf('甲镇'), params), body: { id: randomUUID(), text: '主题党日的分值低了' } }
+    for (let n = 0; n < 2; n += 1) await first.call(contract.commentOnScheme, said)
+    const theirs = await addressOfUnit(second, idOf('乙镇'), params)
+    expect(await second.refusal(contract.commentOnScheme, { ...said, params: theirs })).toMatchObject({ code: 'ID_TAKEN' })
+    expect(await second.refusal(contract.listOwnSchemeComments, { params: { ...theirs, sessionId: said.params.sessionId } })).toMatchObject(
+      { status: 404 },
+    )
+    expect([await tasksOf(first), await tasksOf(office), await noticesOf(first)]).toEqual([[], ['答复意见'], []])
+    expect(await why()).toContain('还有1条意见')
+    await office.call(contract.answerSchemeComment, { params, body: { commentId: said.body.id, answer: '采纳' } })
+    expect((await first.call(contract.listOwnSchemeComments, { params: said.params })).items).toMatchObject([
+      { answer: '采纳', answeredBy: '王海燕' },
+    ])
+    expect(await why()).toContain('还有1个单位没有回复')
+
+    await expect(save({ '1.3': { weight: 1600 } }), 'units see no faults').rejects.toThrow('多了2分')
+    await save({ '1.3': { weight: 1600 }, '1.1': { weight: 1200 } })
+    expect((await noticesOf(second)).map((notice) => notice.body.zh).join()).toContain('1.3 主题党日：分值 14 → 16')
+    await on(addDays((await work()).commentsUntil ?? '', 1))
+    await expect(commentOn(second, idOf('乙镇'), params, '晚了')).rejects.toThrow('征求意见已经结束')
+    expect(await why()).toContain('这一版还没有试算')
+    await office.call(contract.simulateScheme, { params, body: { edition: 4 } })
+    expect([await tasksOf(second), await tasksOf(office)]).toEqual([[], ['发布方案']])
+    expect(await office.refusal(contract.publishScheme, { params, body })).toMatchObject({ code: 'STALE_VERSION' })
+    for (let n = 0; n < 2; n += 1)
+      expect(await office.call(contract.publishScheme, { params, body: { edition: 4 } })).toMatchObject({
+        assessment: { state: 'PUBLISHED' },
+        next: null,
+      })
+  })
+
+  test('that is changed after it was published goes back for comments, and sooner on once all have spoken', async () => {
+    expect(await save({ '4.1': { weight: 300 } })).toMatchObject({
+      assessment: { state: 'CONSULTING' },
+      units: [{ hasSpoken: false }, { hasSpoken: false }],
+    })
+    const { assessment, commentsUntil } = await publishAtOnce(office, params, (id) => (id === idOf('甲镇') ? first : second))
+    expect([assessment.state, (commentsUntil ?? '') > dayOf(new Date())]).toEqual(['PUBLISHED', true])
+  })
+})
+
+describe('the records', () => {
+  const standing = async (who: Person, name: string) =>
+    who.call(contract.getUnitStanding, { params: await addressOfUnit(who, idOf(name), params) })
+
+  test('of a branch merged in September count once, where it stood; what is not yet due counts against nobody', async () => {
+    expect((await standing(first, '甲镇')).measured).toMatchObject({ themeMet: 2, themeOwed: 2, '1.3': 10_000, branches: 0 })
+    const { measured, reckoning } = await standing(second, '乙镇')
+    expect(measured).toMatchObject({ themeMet: 1, themeOwed: 3, '1.3': 3333, lifeOwed: 0, duesCollected: 1, duesMonths: 3 })
+    expect(measured).toMatchObject({ rectificationsDone: 1, rectificationsDue: 2 })
+    expect(reckoning.lines.find(({ code }) => code === '1.3')?.sentence.zh).toBe('16×33.33%＝5.33')
+  })
+
+  test('where indicators divide by zero they do not apply, and say so', async () => {
+    const { measured, reckoning } = await standing(second, '乙镇')
+    expect(measured).toMatchObject({ '1.2': null, '1.4': null })
+    expect(reckoning.lines.filter(({ code }) => ['1.2', '1.4'].includes(code)).map(({ sentence }) => sentence.zh)).toEqual([
+      '不适用，不计入',
+      '不适用，不计入',
+    ])
+  })
+
+  test('open into their rows, page by page, what lacks first', async () => {
+    const at = await addressOfUnit(second, idOf('乙镇'), params)
+    const one = await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeOwed', limit: 2 } })
+    const two = await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeOwed', limit: 2, cursor: one.next ?? '' } })
+    expect([one.count, two.next]).toEqual([3, null])
+    expect([...one.items, ...two.items].map(({ day, lacks }) => `${day.slice(5)} ${lacks}`)).toEqual([
+      '08-31 true',
+      '09-30 true',
+      '07-01 false',
+    ])
+    expect(await second.refusal(contract.listUnitRows, { params: at, query: { fact: 'admissions' } }), 'not of the scheme').toMatchObject({
+      status: 400,
+    })
+  })
+
+  test('are the same behind the walls of office, expert and unit as without any, and name nobody', async () => {
+    const [unit, above] = [home.node('乙镇'), home.node('县委')]
+    const read = (ctx: Parameters<typeof recordsOf>[0]) => Promise.all(facts.map(recordsOf(ctx, unit.path, year)))
+    const whole = await home.inside(read)
+    for (const [role, node] of [
+      ['ORG_DEPARTMENT', above],
+      ['EXPERT', above],
+      ['COMMITTEE_ADMIN', unit],
+    ] as const) {
+      const caller = inNameOf({ id: office.accountId }, { id: randomUUID(), role, node, from: '2020-01-01', until: null })
+      expect(await transact(home.house.services.pool, (ctx) => ctx.as(caller, read)), role).toEqual(whole)
+    }
+    const names = await home.inside((ctx) => ctx.query(sql<{ name: string }>`select name from members.member`))
+    expect(names.filter(({ name }) => JSON.stringify(whole).includes(name))).toEqual([])
+  })
+
+  test('are kept with their figures once it has begun, and the scheme is locked', async () => {
+    const at = await addressOfUnit(second, idOf('乙镇'), params)
+    await home.inside(async (ctx) => {
+      const { assessment, session } = await getSession(ctx, home.node('县委'), at.sessionId)
+      await ctx.query(
+        sql`update assessments.session set measured = ${JSON.stringify(await measure(ctx, assessment, session))}::jsonb where id = ${session.id}`,
+      )
+      await ctx.query(sql`update assessments.assessment set state = 'BEGUN'`)
+    })
+    await themeDayAt('二支部')
+    expect(await standing(second, '乙镇')).toMatchObject({ isFrozen: true, measured: { themeMet: 1, themeOwed: 3, '1.3': 3333 } })
+    expect(await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeMet' } })).toMatchObject({ count: 2 })
+    await expect(save({ '4.1': { weight: 100 } })).rejects.toThrow('SCHEME_LOCKED')
+  })
+
+  test('of last year show what a new scheme would do beside the old, in the order of areas, when its duties are long put away', async () => {
+    await on(`${year + 1}-12-10`)
+    expect(await tasksOf(office)).toContain('去起草')
+    params = await draftScheme(office, idOf('县委'), year + 1, 'FORMER')
+    expect(await tasksOf(office)).not.toContain('去起草')
+    const { edition, assessment } = await save({ '1.3': { formula: 'min(1, 2 * themeMet / themeOwed)' } })
+    expect(assessment.title).toBe(`${year + 1}年度基层党建考核`)
+    const { simulation } = await office.call(contract.simulateScheme, { params, body: { edition } })
+    const [worse, better] = simulation?.units ?? []
+    expect([worse, better]).toMatchObject([
+      { name: '乙镇', measured: { themeMet: 2, themeOwed: 6, '1.3': 6667 } },
+      { name: '甲镇', former: { total: better?.reckoning.total } },
+    ])
+    expect(worse?.reckoning.total).toBeGreaterThan(worse?.former?.total ?? Infinity)
+    const at = { ...params, sessionId: worse?.sessionId ?? '' }
+    expect(await office.call(contract.listSimulatedRows, { params: at, query: { fact: 'themeOwed' } })).toMatchObject({ count: 6 })
+  })
+})

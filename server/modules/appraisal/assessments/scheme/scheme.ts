@@ -1,0 +1,232 @@
+/**
+ * A scheme from its draft to its publication. Each change is a new version. Only a draft may have faults, since from then on the units see it. What was
+ * published and is changed goes back to them for comments; once the first session has begun, nothing changes.
+ */
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import type { BodyOf } from '#contract/operation'
+import type * as contract from '#contract/appraisal/schemes'
+import { directlyBelow } from '#modules/directory/organisations'
+import { cannot, type Context, DomainError, insert, type Node, Scope, sentAgain, sql, update, wrong } from '#platform'
+import { dayOf, reckon, type Sentence } from '#rules'
+import { askForComments, stopAsking, tellUnits } from './comments.ts'
+import { recordsOf } from '../facts.ts'
+import { changesOf, faultInWords } from './validate.ts'
+import { measureBy } from '../measure.ts'
+import { type Assessment, getAssessment, whenOf } from '../read.ts'
+import { standardScheme } from './defaultScheme.ts'
+import { unitsOf, type Work, workOn } from './progress.ts'
+
+interface Unit {
+  id: string
+  name: string
+  areaCode: string
+  path: string
+}
+
+/** So many as `putScheme` takes. */
+const mostUnits = 200
+
+const reread = async (ctx: Context, office: Node, id: string) => workOn(ctx, await getAssessment(ctx, office, id))
+
+/** The last one before this year that was published. */
+const formerOf = (ctx: Context, office: Node, year: number) =>
+  ctx.find(sql<Assessment>`
+    select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and year < ${year}
+      and state not in ('DRAFT', 'CONSULTING') order by year desc limit 1`)
+
+const addUnits = (ctx: Context, county: string, assessmentId: string, units: readonly Unit[]) =>
+  ctx.query(
+    insert(
+      'assessments.session',
+      units.map(({ id, name, areaCode, path }) => ({ county, id: randomUUID(), assessmentId, unitId: id, unitName: name, areaCode, path })),
+    ),
+  )
+
+function keep(ctx: Context, { county, id, path, title, scheme }: Assessment, number: number, changes: readonly Sentence[]) {
+  const by = { accountId: ctx.account.id, byName: ctx.account.name, at: ctx.now }
+  return ctx.query(insert('assessments.edition', { county, assessmentId: id, number, path, title, scheme, changes, ...by }))
+}
+
+/** Its units are those directly below. @throws DomainError INVALID, ID_TAKEN, YEAR_TAKEN, NO_FORMER */
+export async function draft(
+  ctx: Context,
+  office: Node,
+  id: string,
+  { year, from }: BodyOf<typeof contract.draftAssessment>,
+): Promise<Work> {
+  const { county } = office
+  const known = await ctx.query(sql<Assessment>`
+    select * from assessments.assessment where county = ${county} and (id = ${id} or (organisation_id = ${office.id} and year = ${year}))`)
+  if (
+    sentAgain(
+      known.find((each) => each.id === id),
+      { organisationId: office.id },
+      { year },
+    ) !== undefined
+  )
+    return reread(ctx, office, id)
+  if (known.length > 0)
+    throw cannot('YEAR_TAKEN', `${year}年的考核已经有了，一年只考核一次。`, `${year} has its assessment; there is one a year.`)
+  if (Math.abs(year - Number(dayOf(ctx.now).slice(0, 4))) > 1)
+    throw wrong('INVALID', 'body.year', '只能起草去年、今年或明年的考核。', 'Draft that of last year, this year or the next.')
+  const former = from === 'FORMER' ? await formerOf(ctx, office, year) : undefined
+  if (from === 'FORMER' && former === undefined)
+    throw cannot('NO_FORMER', '以前没有发布过方案，请照通用方案起草。', 'No scheme was published before; begin with the standard one.')
+  const title = former?.title.replace(String(former.year), String(year)) ?? `${year}年度基层党建考核`
+  const of = { organisationId: office.id, organisationName: office.name, path: office.path }
+  await ctx.query(
+    insert('assessments.assessment', { county, id, ...of, year, title, state: 'DRAFT', scheme: former?.scheme ?? standardScheme }),
+  )
+  const below = await ctx.query(sql<Unit>`
+    select id, short_name as name, area_code, path from (${directlyBelow([office.id])}) o where kind <> 'GROUP' order by area_code, short_name limit ${mostUnits}`)
+  await addUnits(ctx, county, id, below)
+  const said = former
+    ? { zh: `照“${former.title}”起草`, en: `Drafted from “${former.title}”` }
+    : { zh: '照通用方案起草', en: 'Drafted from the standard scheme' }
+  await keep(ctx, await getAssessment(ctx, office, id), 1, [said])
+  ctx.happened('assessments.scheme.saved', office, id)
+  return reread(ctx, office, id)
+}
+
+/** @throws DomainError SCHEME_LOCKED */
+function mustNotHaveBegun({ state }: Assessment): void {
+  if (state === 'BEGUN' || state === 'CLOSED')
+    throw cannot(
+      'SCHEME_LOCKED',
+      '考核已经开始，方案不能再改；要改的请留到下一年。',
+      'The assessment has begun and its scheme is locked; keep the change for next year.',
+    )
+}
+
+/** @throws DomainError SCHEME_FAULTY, with each fault at its field */
+function mustBeSound({ assessment: { scheme }, faults }: Work): void {
+  const said = faults.map((fault) => ({ ...fault, says: faultInWords(scheme, fault) }))
+  if (said[0] === undefined) return
+  const fields = said.map(({ place, field, says }) => ({
+    path: place === null ? `body.scheme.${field}` : `body.scheme.indicators.${place}.${field}`,
+    message: `${says.zh} / ${says.en}`,
+  }))
+  throw new DomainError('SCHEME_FAULTY', { sentence: said[0].says, fields })
+}
+
+/** Organisations that become units beside those that stay. @throws DomainError INVALID */
+async function newUnits(ctx: Context, office: Node, ids: readonly string[], staying: readonly Omit<Unit, 'areaCode'>[]): Promise<Unit[]> {
+  const units = await ctx.query(sql<Unit>`
+    select id, short_name as name, area_code, path from organisations.organisation
+    where id = any(${ids}::uuid[]) and id <> ${office.id} and ${new Scope(office.path).covers(sql`path`)} and kind <> 'GROUP' and dissolved_on is null`)
+  if (units.length < ids.length)
+    throw wrong(
+      'INVALID',
+      'body.unitIds',
+      '只能考核现有的下级党组织，不能考核自己。',
+      'Only living organisations below can be assessed, and not oneself.',
+    )
+  const all = [...staying, ...units]
+  for (const one of all) {
+    const above = all.find(({ id, path }) => id !== one.id && one.path.startsWith(path))
+    if (above === undefined) continue
+    const [zh, en] = [
+      `${one.name}的记录已经算在${above.name}里，请只选一个。`,
+      `The records of ${one.name} count for ${above.name}; choose one of them.`,
+    ]
+    throw wrong('INVALID', 'body.unitIds', zh, en)
+  }
+  return units
+}
+
+/** @throws DomainError NOT_FOUND, INVALID, STALE_VERSION, SCHEME_LOCKED, SCHEME_FAULTY, WRONG_STATE */
+export async function saveScheme(ctx: Context, office: Node, id: string, input: BodyOf<typeof contract.putScheme>): Promise<Work> {
+  const { title, scheme, unitIds } = input
+  const before = await getAssessment(ctx, office, id, { lock: true })
+  const [work, units] = await Promise.all([workOn(ctx, before), unitsOf(ctx, before)])
+  const [staying, going] = [units.filter((unit) => unitIds.includes(unit.id)), units.filter((unit) => !unitIds.includes(unit.id))]
+  const added = [...new Set(unitIds)].filter((unitId) => !staying.some((unit) => unit.id === unitId))
+  const coming = await newUnits(ctx, office, added, staying)
+  const changes = changesOf({ ...before, units }, { title, scheme, units: [...staying, ...coming] })
+  if (changes.length === 0) return work
+  mustNotHaveBegun(before)
+  if (input.edition !== work.edition) throw new DomainError('STALE_VERSION')
+  const drawn = going.find(({ isDrawn, isEnded }) => isDrawn && !isEnded)
+  if (drawn !== undefined)
+    throw cannot(
+      'WRONG_STATE',
+      `${drawn.name}已经有了专家组或场次，不能再去掉。`,
+      `${drawn.name} has its panel or its time, and cannot be taken out.`,
+    )
+  const [{ county, state }, edition, after] = [before, work.edition + 1, { ...before, title, scheme }]
+  await ctx.query(
+    sql`delete from assessments.session where county = ${county} and id = any(${going.map((unit) => unit.sessionId)}::uuid[])`,
+  )
+  await addUnits(ctx, county, id, coming)
+  await ctx.query(update('assessments.assessment', { county, id }, { title, scheme }))
+  await keep(ctx, after, edition, changes)
+  ctx.happened('assessments.scheme.saved', office, id)
+  if (state === 'DRAFT') return reread(ctx, office, id)
+  mustBeSound(await workOn(ctx, after))
+  const differs = !isDeepStrictEqual(before.scheme, scheme)
+  if (coming.length > 0 || (differs && state === 'PUBLISHED')) await askForComments(ctx, after, edition)
+  if (differs)
+    await tellUnits(ctx, after, {
+      kind: 'assessments.changed',
+      title: { zh: `“${title}”方案有修改`, en: `The scheme of “${title}” was changed` },
+      body: { zh: changes.map(({ zh }) => zh).join('；'), en: changes.map(({ en }) => en).join('; ') },
+      once: `assessments.changed:${edition}`,
+    })
+  return reread(ctx, office, id)
+}
+
+/** The version that the caller has seen, without faults. @throws DomainError NOT_FOUND, SCHEME_LOCKED, STALE_VERSION, SCHEME_FAULTY */
+async function holdSound(ctx: Context, office: Node, id: string, edition: number) {
+  const assessment = await getAssessment(ctx, office, id, { lock: true })
+  const work = await workOn(ctx, assessment)
+  mustNotHaveBegun(assessment)
+  if (edition !== work.edition) throw new DomainError('STALE_VERSION')
+  mustBeSound(work)
+  return { assessment, work, isThis: sql`county = ${office.county} and assessment_id = ${id} and number = ${edition}` }
+}
+
+/** The records of the year before, by this version and by the scheme before it. No panel is imagined: the totals are those of the records alone. */
+export async function simulate(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
+  const { assessment, isThis } = await holdSound(ctx, office, id, edition)
+  const [year, when, former] = [assessment.year - 1, whenOf(assessment), await formerOf(ctx, office, assessment.year)]
+  const simulation: Work['simulation'] = { year, formerTitle: former?.title ?? null, units: [] }
+  for (const { sessionId, name, path } of await unitsOf(ctx, assessment)) {
+    const records = recordsOf(ctx, path, year)
+    const measured = await measureBy(assessment.scheme, records)
+    const was = former && reckon(former.scheme, await measureBy(former.scheme, records), [], when)
+    const reckoning = reckon(assessment.scheme, measured, [], when)
+    simulation.units.push({ sessionId, name, measured, reckoning, former: was ? { total: was.total, band: was.band } : null })
+  }
+  await ctx.query(sql`update assessments.edition set simulation = ${JSON.stringify(simulation)}::jsonb where ${isThis}`)
+  ctx.happened('assessments.scheme.simulated', office, id)
+  return reread(ctx, office, id)
+}
+
+/** Asked twice is asked once. */
+export async function consult(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
+  const { assessment, work } = await holdSound(ctx, office, id, edition)
+  if (assessment.state !== 'DRAFT') return work
+  await askForComments(ctx, assessment, edition)
+  ctx.happened('assessments.scheme.opened', office, id)
+  return reread(ctx, office, id)
+}
+
+/** @throws DomainError WRONG_STATE with what has to be done first */
+export async function publish(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
+  const { assessment, work, isThis } = await holdSound(ctx, office, id, edition)
+  const { next } = work
+  if (next === null) return work
+  if (next.step !== 'PUBLISH') throw cannot('WRONG_STATE', next.says.zh, next.says.en)
+  await ctx.query(update('assessments.assessment', { county: office.county, id }, { state: 'PUBLISHED' }))
+  await ctx.query(sql`update assessments.edition set published_at = ${ctx.now} where ${isThis}`)
+  await stopAsking(ctx, assessment)
+  await tellUnits(ctx, assessment, {
+    kind: 'assessments.published',
+    title: { zh: `“${assessment.title}”方案已发布`, en: `The scheme of “${assessment.title}” is published` },
+    body: { zh: '不用准备材料。各项指标的情况随时能看。', en: 'Nothing is to be prepared. How you stand can be seen at any time.' },
+    once: `assessments.published:${edition}`,
+  })
+  ctx.happened('assessments.scheme.published', office, id)
+  return reread(ctx, office, id)
+}

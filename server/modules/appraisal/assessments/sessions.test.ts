@@ -1,0 +1,465 @@
+/** A session from its beginning to settled marks, and its bad luck. */
+import { randomUUID } from 'node:crypto'
+import sharp from 'sharp'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { putFile } from '#contract/portal/files'
+import { declareMyConflict, fillSeats, getPanels, putConflict, putExpert } from '#contract/appraisal/panels'
+import * as contract from '#contract/appraisal/sessions'
+import { endRoom, enterRoom, getGrant } from '#contract/core/rooms'
+import { putAct } from '#contract/portal/sync'
+import { listMyTasks } from '#contract/portal/tasks'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { doPortion, insert, setClock, sql } from '#platform'
+import { Dice, dayOf } from '#rules'
+import { plainScheme, plantAssessment, tablesShownIn, walledTables } from '../../../test/assessment.ts'
+import { holdThemeDay } from '../../../test/gathering.ts'
+import { enter } from '../../../test/rooms.ts'
+import { type At, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../../test/session.ts'
+import { panelChanged } from './sessions/lifecycle.ts'
+
+let home: OpenTestHouse
+let office: Person, secretary: Person
+let chair: Person, second: Person, third: Person, fourth: Person, fifth: Person
+let year = 2000
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  const expert = () => home.signIn('EXPERT', '甲镇党委')
+  ;[chair, second, third, fourth, fifth] = [await expert(), await expert(), await expert(), await expert(), await expert()]
+  office = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+})
+afterAll(() => home.close())
+
+/** An assessment of a year of its own, with one session whose time has come. */
+async function plant(experts: readonly Person[], scheme = plainScheme) {
+  const [by, unit] = [home.node('甲镇党委'), home.node('甲村党支部')]
+  const { assessmentId, sessionId } = await home.inside(async (ctx) => {
+    const accounts = experts.map(({ accountId }) => accountId)
+    await ctx.query(sql`update assessments.assessment set year = ${(year += 1)} where year = 2025`)
+    return plantAssessment(ctx, by, unit, accounts, scheme)
+  })
+  const params = { organisationId: by.id, sessionId }
+  const ofOffice = { organisationId: by.id, assessmentId }
+  return { params, ofOffice, ofUnit: { organisationId: unit.id, sessionId }, missed: { ...ofOffice, sessionId } }
+}
+
+async function ended(experts: readonly Person[]) {
+  const planted = await plant(experts)
+  for (const kind of ['BEGIN', 'END'] as const) await takeSessionStep(chair, planted.params, kind)
+  return planted
+}
+
+const seen = (expert: Person, params: At) => expert.call(contract.getSeatedSession, { params })
+const refusedStep = async (expert: Person, at: At, kind: 'BEGIN' | 'END') =>
+  (await expert.refusal(contract.putSessionStep, { params: { ...at, stepId: randomUUID() }, body: { kind } })).code
+const tasksOf = async (person: Person, { sessionId }: At) =>
+  (await person.call(listMyTasks)).items.filter(({ key }) => key.startsWith(`session:${sessionId}`)).map(({ kind }) => kind.split('.')[1])
+const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
+const ofUnitAtOffice = async () =>
+  home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await home.addMembers('甲村党支部', 1))[0] ?? '' })
+const both = (mark: number) => ({ marks: { 1: mark, 2: mark } })
+
+test('evidence opens only to a seat while the assessment is open, the unit sees who opened what, and the sample is drawn once', async () => {
+  const [unit, other] = [home.node('甲村党支部'), home.node('乙村党支部')]
+  const hold = async (branch: typeof unit) =>
+    (await holdThemeDay(await home.signIn('RECORDER', branch), await home.signIn('BRANCH_SECRETARY', branch), branch)).gatheringId
+  await Promise.all([home.addMembers(unit, 3), home.addMembers(other, 3)])
+  const [held, foreign] = [[await hold(unit), await hold(unit), await hold(unit), await hold(unit)].toSorted(), await hold(other)]
+  const fileId = randomUUID()
+  const picture = await sharp({ create: { width: 8, height: 8, channels: 3, background: 'green' } })
+    .png()
+    .toBuffer()
+  await secretary.call(putFile, { params: { fileId }, query: { name: 'a.png' }, body: picture })
+  const counted = { code: '3', parent: null, name: '活动', kind: 'BONUS', weight: 500, formula: 'gatherings' } as const
+  const { params, ofUnit, ofOffice } = await plant([chair, second, third], {
+    ...plainScheme,
+    indicators: [...plainScheme.indicators, counted],
+  })
+  const set = (to: ReturnType<typeof insert>) =>
+    home.inside((ctx) => ctx.query(sql`update assessments.assessment set ${to} where id = ${ofOffice.assessmentId}`))
+  await set(sql`year = ${Number(dayOf(new Date()).slice(0, 4))}`)
+  await home.inside((ctx) => ctx.query(sql`update meetings.gathering set file_ids = ${[fileId]} where id = ${held[0]}`))
+  await takeSessionStep(chair, params, 'BEGIN')
+  await hold(unit)
+  expect(await second.call(contract.getEvidence, { params })).toMatchObject({ isFrozen: true, measured: { gatherings: 4 } })
+
+  const query = { fact: 'gatherings', gatheringId: held[0] ?? '' } as const
+  await second.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
+  expect(await second.call(contract.getEvidenceRecord, { params, query })).toMatchObject({
+    minutes: '学习了新党章。',
+    pictureIds: [fileId],
+  })
+  expect(await second.ask(contract.getEvidencePicture, { params, query: { ...query, fileId } })).toMatchObject({ status: 200 })
+  const refused = await Promise.all([
+    fourth.refusal(contract.getEvidenceRecord, { params, query }),
+    second.refusal(contract.getEvidenceRecord, { params, query: { ...query, gatheringId: foreign } }),
+    second.refusal(contract.getEvidenceRecord, { params, query: { ...query, fact: 'gatheringsValid' } }),
+    second.refusal(contract.getEvidenceRecord, { params, query: { gatheringId: query.gatheringId } }),
+    second.refusal(contract.getEvidencePicture, { params, query: { ...query, gatheringId: held[1] ?? '', fileId } }),
+  ])
+  expect(refused.map(({ status }) => status)).toEqual([404, 409, 409, 409, 409])
+  const { openings } = await secretary.call(contract.getOwnSession, { params: ofUnit })
+  expect(new Set(openings.map(({ name, what }) => `${name} ${what.zh.split('：')[0]}`))).toEqual(
+    new Set(['专家2 清单', '专家2 会议记录', '专家2 照片']),
+  )
+
+  expect(await second.refusal(contract.drawSessionSample, { params, body: {} })).toMatchObject({ code: 'NOT_LEADING' })
+  await chair.call(contract.drawSessionSample, { params, body: {} })
+  const { sample } = await seen(second, params)
+  await chair.call(contract.drawSessionSample, { params, body: {} })
+  expect((await secretary.call(contract.getOwnSession, { params: ofUnit })).sample).toEqual(sample)
+  const { items } = await chair.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
+  const again = new Dice(sample?.seed ?? '').shuffled(items.flatMap(({ gatheringIds = [] }) => gatheringIds).toSorted()).slice(0, 3)
+  expect(sample?.rows.flatMap(({ gatheringIds }) => gatheringIds)).toEqual(again)
+  await third.call(contract.getEvidenceRecord, { params, query: { gatheringId: again[0] ?? '' } })
+
+  await set(sql`state = 'CLOSED', year = 1999`)
+  expect(await second.refusal(contract.getEvidenceRecord, { params, query })).toMatchObject({ code: 'ASSESSMENT_CLOSED' })
+})
+
+test('the video is for the panel, the unit and the office while the session lasts; who stands aside leaves it', async () => {
+  const { params, ofOffice, ofUnit } = await plant([chair, second, third])
+  const entering = { params: { roomId: params.sessionId }, body: { watches: false } }
+  const strangers = [
+    fourth,
+    await home.signIn('BRANCH_SECRETARY', '乙村党支部'),
+    await home.signIn('MEMBER', '甲村党支部'),
+    await home.signIn('ORG_DEPARTMENT', '甲县委'),
+  ]
+  await takeSessionStep(chair, params, 'BEGIN')
+  const answers = await Promise.all([chair, secretary, office, ...strangers].map((person) => person.ask(enterRoom, entering)))
+  expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 404, 404, 404, 404])
+  const fellow = await ofUnitAtOffice()
+  const seat = await fellow.call(enterRoom, entering)
+  const ofFellow = { params: { seatId: seat.seatId }, secret: seat.key }
+  expect(await fellow.refusal(endRoom, ofFellow), 'of the office, and of the unit').toMatchObject({ code: 'NOT_HOST' })
+  const { seatId, key } = await third.call(enterRoom, entering)
+  await office.call(putConflict, {
+    params: { ...ofOffice, accountId: third.accountId, unitId: ofUnit.organisationId },
+    body: { ground: 'KIN' },
+  })
+  expect(await third.refusal(getGrant, { params: { seatId }, secret: key })).toMatchObject({ code: 'REMOVED' })
+  const origin = await home.house.app.listen({ port: 0, host: '127.0.0.1' })
+  const sittings = await Promise.all([chair, secretary, office].map(async (person) => (await enter(person, params.sessionId)).sit(origin)))
+  const present = async () => (await home.house.services.video.list()).find(({ room }) => room === params.sessionId)?.present
+  await expect.poll(present, { timeout: 10_000 }).toHaveLength(3)
+  for (const job of home.house.jobs) if (job.name === 'rooms.putOutLapsed') await doPortion(home.house.jobsPool, job)
+  await takeSessionStep(chair, params, 'END')
+  await expect.poll(() => sittings.map(({ ending }) => ending), { timeout: 10_000 }).toEqual(['closed', 'closed', 'closed'])
+  expect(await secretary.refusal(enterRoom, entering)).toMatchObject({ code: 'ROOM_ENDED' })
+})
+
+test('the chair begins on its day, another expert once its time has come, and nobody without a seat', async () => {
+  const { params } = await plant([chair, second, third])
+  const startAt = (at: Date) =>
+    home.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${at} where id = ${params.sessionId}`))
+  await startAt(inMinutes(1500))
+  expect(await refusedStep(chair, params, 'BEGIN')).toBe('TOO_EARLY')
+  await startAt(inMinutes(1))
+  expect(await refusedStep(second, params, 'BEGIN')).toBe('TOO_EARLY')
+  await startAt(inMinutes(-1))
+  expect(await refusedStep(fourth, params, 'BEGIN')).toBe('NOT_FOUND')
+  expect(await tasksOf(second, params)).toEqual(['hold'])
+  await takeSessionStep(second, params, 'BEGIN')
+  await takeSessionStep(chair, params, 'BEGIN')
+  expect(await seen(second, params)).toMatchObject({ state: 'HOLDING', leads: true, steps: [{ kind: 'BEGIN' }] })
+  expect(await refusedStep(third, params, 'END')).toBe('NOT_LEADING')
+  await takeSessionStep(third, params, 'LEAD')
+  await takeSessionStep(third, params, 'END')
+  expect(await refusedStep(chair, params, 'BEGIN')).toBe('WRONG_STATE')
+})
+
+test('a line drops in the middle: the time lost does not count, and the unit follows the agenda', async () => {
+  const { params, ofUnit } = await plant([chair, second, third])
+  expect(await tasksOf(secretary, params)).toEqual([])
+  await takeSessionStep(chair, params, 'BEGIN')
+  await chair.call(contract.putSessionItem, { params, body: { code: '2' } })
+  expect(await secretary.call(contract.getOwnSession, { params: ofUnit })).toMatchObject({ state: 'HOLDING', item: '2' })
+  expect(await tasksOf(secretary, params)).toEqual(['join'])
+  const rung = await home.inside((ctx) => ctx.query(sql`select account_id from rooms.ring where room_id = ${params.sessionId}`))
+  expect(rung).toContainEqual({ accountId: secretary.accountId })
+  setClock(inMinutes(10))
+  const interruption = { params: { ...params, stepId: randomUUID() }, body: { kind: 'INTERRUPT', reason: '停电' } } as const
+  await second.call(contract.putSessionStep, interruption)
+  setClock(inMinutes(30))
+  await takeSessionStep(third, params, 'RESUME')
+  await second.call(contract.putSessionStep, interruption)
+  setClock(inMinutes(5))
+  await takeSessionStep(chair, params, 'END')
+  setClock(inMinutes(5))
+  const { heldSeconds, steps } = await seen(chair, params)
+  expect(Math.round(heldSeconds / 60)).toBe(15)
+  expect(steps.map(({ kind, reason }) => reason ?? kind)).toEqual(['BEGIN', '停电', 'RESUME', 'END'])
+  expect(await tasksOf(secretary, params)).toEqual([])
+})
+
+test('nobody sees a mark or a note of another, nor anything computed from it, before all have given theirs', async () => {
+  const { params, ofOffice } = await ended([chair, second, third])
+  await second.call(contract.putSessionNote, { params: { ...params, noteId: randomUUID() }, body: { code: '1', text: '台账齐全' } })
+  await third.call(contract.putPad, { params, body: { marks: { 1: 7357 }, reasons: {} } })
+  await giveAllMarks(chair, params, 8000)
+  const everything = async () => JSON.stringify([await seen(chair, params), await office.call(contract.listProgress, { params: ofOffice })])
+  const before = await everything()
+  await giveAllMarks(second, params, 8123)
+  // All that anybody learns is that they have given.
+  const told = new RegExp(`(${second.accountId}[^}]*)"AWAITED","owes":true`, 'g')
+  expect(await everything()).toBe(before.replaceAll(told, '$1"GIVEN","owes":false'))
+  expect(before).not.toMatch(/台账齐全|:7357/)
+  expect([await tasksOf(second, params), await tasksOf(third, params)]).toEqual([[], ['give']])
+  await giveAllMarks(third, params, 8200)
+  expect(await seen(chair, params)).toMatchObject({
+    state: 'CALIBRATING',
+    notes: [{ text: '台账齐全', isOwn: false }],
+    calibration: { lines: [{ mean: 8108 }, { mean: 8108 }], reckoning: { total: 8108 } },
+  })
+})
+
+test('a laptop dies: the pad goes on from another device; marks given without a line arrive once and never change', async () => {
+  const { params } = await ended([chair, second, third])
+  await second.call(contract.putPad, { params, body: { marks: { 1: 8800, 2: 100 }, reasons: { 1: '扎实' } } })
+  const phone = await second.elsewhere(home.house)
+  await phone.call(contract.putPad, { params, body: { marks: { 2: null }, reasons: {} } })
+  expect((await seen(phone, params)).own).toEqual({ marks: { 1: 8800 }, reasons: { 1: '扎实' } })
+  const refused = async (body: { marks: Record<string, number> }) => {
+    const { code, fields } = await phone.refusal(contract.giveMarks, { params, body })
+    return `${code} ${fields[0]?.path ?? ''}`
+  }
+  expect(await refused({ marks: { 1: 8800 } })).toBe('INVALID body.marks.2')
+  expect(await refused({ marks: { 1: 8800, 2: 8800, 9: 1 } })).toBe('INVALID body.marks.9')
+  expect(await refused({ marks: { 1: 8800, 2: 0 } })).toBe('REASON_NEEDED body.reasons.2')
+  expect(await refused({ marks: { 1: 10_000, 2: 1 } })).toBe('REASON_NEEDED body.reasons.1')
+  const act = { operation: contract.giveMarks.id, params, body: both(8800), postId: second.postId, seq: 1, offsetMs: null }
+  const send = (from: Person) =>
+    from.call(putAct, { params: { actId: randomUUID() }, body: { ...act, deviceAt: new Date().toISOString() } })
+  expect(await Promise.all([send(phone), send(second)])).toMatchObject([{ outcome: 'DONE' }, { outcome: 'DONE' }])
+  expect(await refused(both(9000))).toBe('ALREADY_GIVEN ')
+  const early = { params: { ...params, changeId: randomUUID() }, body: { code: '1', mark: 9000, reason: '再想想' } }
+  expect(await phone.refusal(contract.calibrateMark, early)).toMatchObject({ code: 'WRONG_STATE' })
+  const rows = await home.inside((ctx) => ctx.query(sql`select marks from assessments.score where session_id = ${params.sessionId}`))
+  expect(rows).toEqual([both(8800)])
+})
+
+test('a mark that stands out needs a reason before the chair settles what they have seen; what changed and why is shown', async () => {
+  const panel = [chair, second, third, fourth, fifth]
+  const { params } = await ended(panel)
+  await Promise.all(panel.map((expert, n) => giveAllMarks(expert, params, expert === fifth ? 4000 : 8500 + 100 * n)))
+  const settle = async (expert: Person, version?: number) =>
+    (await expert.refusal(contract.settleSession, { params, body: { version: version ?? (await seen(expert, params)).version } })).code
+  expect([await settle(chair), await settle(second)]).toEqual(['REASON_NEEDED', 'NOT_LEADING'])
+  expect([await tasksOf(fifth, params), await tasksOf(chair, params)]).toEqual([['explain'], []])
+  const { version } = await seen(chair, params)
+  const changed = { params: { ...params, changeId: randomUUID() }, body: { code: '1', mark: 8400, reason: '看错了年份' } }
+  for (const asked of [changed, changed]) await fifth.call(contract.calibrateMark, asked)
+  expect(await second.refusal(contract.calibrateMark, changed)).toMatchObject({ code: 'ID_TAKEN' })
+  await fifth.call(contract.calibrateMark, {
+    params: { ...params, changeId: randomUUID() },
+    body: { code: '2', mark: 4000, reason: '未见实效' },
+  })
+  expect((await seen(second, params)).calibration?.changes).toMatchObject([
+    { name: '专家5', code: '1', from: 4000, to: 8400, reason: '看错了年份' },
+    { name: '专家5', code: '2', from: 4000, to: 4000, reason: '未见实效' },
+  ])
+  expect(await settle(chair, version)).toBe('STALE_VERSION')
+  expect(await tasksOf(chair, params)).toEqual(['settle'])
+  await settleMarks(panel, params)
+  const late = { ...changed, params: { ...params, changeId: randomUUID() } }
+  expect(await fifth.refusal(contract.calibrateMark, late)).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('the office goes on without a missing expert while enough are left; their late marks do not count', async () => {
+  const { params, missed } = await ended([chair, second, third, fourth])
+  const without = ({ accountId }: Person) => ({ params: missed, body: { accountId, reason: '住院' } })
+  for (const expert of [second, third]) await giveAllMarks(expert, params, 8000)
+  expect(await office.refusal(contract.goOnWithout, without(second))).toMatchObject({ code: 'WRONG_STATE' })
+  await office.call(contract.goOnWithout, without(chair))
+  expect(await office.refusal(contract.goOnWithout, without(fourth))).toMatchObject({ code: 'TOO_FEW_LEFT' })
+  await giveAllMarks(fourth, params, 8300)
+  expect(await chair.refusal(contract.giveMarks, { params, body: both(100) })).toMatchObject({ code: 'WENT_ON_WITHOUT' })
+  expect(await seen(chair, params)).toMatchObject({ state: 'CALIBRATING', calibration: null })
+  await settleMarks([second, third, fourth], params)
+  expect(await seen(second, params)).toMatchObject({ state: 'SETTLED', calibration: { reckoning: { total: 8100 } } })
+})
+
+test('the office hears whom the marks wait for, once it could go on', async () => {
+  const { params } = await ended([chair, second, third, fourth])
+  for (const expert of [chair, second]) await giveAllMarks(expert, params, 8000)
+  expect(await tasksOf(office, params)).toEqual([])
+  await giveAllMarks(third, params, 8000)
+  expect(await tasksOf(office, params)).toEqual(['await'])
+})
+
+test('a session that was missed does not hide the next one of its experts', async () => {
+  const expert = await home.signIn('EXPERT', '甲镇党委')
+  const [missed, next] = [await plant([expert]), await plant([expert])]
+  await home.inside((ctx) =>
+    ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-100)} where id = ${missed.params.sessionId}`),
+  )
+  expect([await tasksOf(expert, missed.params), await tasksOf(expert, next.params)]).toEqual([['hold'], ['hold']])
+})
+
+test('the office hears of a session that stands still after its day: not ended, too few marks, not settled', async () => {
+  const { params } = await plant([chair, second, third])
+  await takeSessionStep(chair, params, 'BEGIN')
+  expect(await tasksOf(office, params)).toEqual([])
+  await home.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-1500)} where id = ${params.sessionId}`))
+  const said = async () =>
+    (await office.call(listMyTasks)).items.filter(({ key }) => key.includes(params.sessionId)).map(({ title, note }) => title.zh + note.zh)
+  const heard = [await said()]
+  await takeSessionStep(chair, params, 'END')
+  for (const expert of [chair, second]) await giveAllMarks(expert, params, 8000)
+  heard.push(await said())
+  await giveAllMarks(third, params, 8000)
+  heard.push(await said())
+  expect(heard.map(String)).toEqual(
+    [/还没有结束/, /还在等专家3.*递补/, /还在等专家1.*不再等待/].map((words) => expect.stringMatching(words)),
+  )
+})
+
+test('a brother is found after settling: his marks go, and his replacement sees none before giving', async () => {
+  const { params, ofOffice } = await plant([chair, second, third])
+  await holdSession([chair, second, third], params)
+  const { county, path } = home.node('甲村党支部')
+  const { sessionId } = params
+  const changePanel = (statement: ReturnType<typeof insert>) =>
+    home.inside(async (ctx) => {
+      await ctx.query(statement)
+      await panelChanged(ctx, { county, id: sessionId })
+    })
+  await changePanel(sql`update assessments.seat set recused_at = now() where session_id = ${sessionId} and account_id = ${third.accountId}`)
+  expect(await third.refusal(contract.getSeatedSession, { params })).toMatchObject({ status: 404 })
+  await changePanel(insert('assessments.seat', { county, sessionId, accountId: fourth.accountId, path, name: '替补' }))
+  expect(await seen(fourth, params)).toMatchObject({ state: 'SCORING', calibration: null })
+  expect((await office.call(contract.listProgress, { params: ofOffice })).items).toMatchObject([{ calibration: null }])
+  await giveAllMarks(fourth, params, 8000)
+  await settleMarks([chair, second, fourth], params)
+  expect((await seen(chair, params)).calibration?.reckoning.total).toBe(8300)
+  const events = await home.inside((ctx) =>
+    ctx.query(
+      sql<{ type: string }>`select type from platform.event where subject_id = ${sessionId} and type ~ 'settled|reopened' order by type`,
+    ),
+  )
+  expect(events.map(({ type }) => type.split('.')[2])).toEqual(['reopened', 'settled', 'settled'])
+})
+
+/** Gives somebody another post. @returns them in it */
+async function alsoAs(person: Person, role: 'COMMITTEE_ADMIN' | 'RECORDER' | 'AUDITOR', place: string): Promise<Person> {
+  const { identity, forget } = home.house.services
+  const postId = await home.inside((ctx) => identity.putPost(ctx, { accountId: person.accountId, role, nodeId: home.node(place).id }))
+  forget()
+  return person.as(postId)
+}
+type Planted = Awaited<ReturnType<typeof plant>>
+const about = ({ ofOffice }: Planted, { accountId }: Person) => ({ ...ofOffice, accountId })
+const kin = (planted: Planted, expert: Person) =>
+  ({ params: { ...about(planted, expert), unitId: planted.ofUnit.organisationId }, body: { ground: 'KIN' } }) as const
+const addToPool = ({ ofOffice: { assessmentId } }: Planted, { accountId }: Person) => {
+  const { county, path } = home.node('甲镇党委')
+  const row = { county, assessmentId, path, accountId, name: '替补', memberId: randomUUID(), postId: randomUUID() }
+  return home.inside((ctx) => ctx.query(insert('assessments.expert', row)))
+}
+
+test('whoever works at the office and belongs to the unit, or sits in its panel, takes nobody out of it and reads no mark there', async () => {
+  const [fellow, sitter] = [await ofUnitAtOffice(), await home.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
+  const planted = await ended([chair, second, third, sitter, fifth])
+  const { params, ofOffice, missed } = planted
+  const parties = [fellow, await alsoAs(sitter, 'COMMITTEE_ADMIN', '甲镇党委')]
+  for (const who of parties) {
+    const answers = [
+      await who.ask(contract.goOnWithout, { params: missed, body: { accountId: fifth.accountId, reason: '太严' } }),
+      await who.ask(putExpert, { params: about(planted, fifth), body: { takesPart: false } }),
+      await who.ask(putConflict, kin(planted, fifth)),
+    ]
+    expect(answers).toMatchObject(answers.map(() => ({ body: { code: 'SAME_PERSON' } })))
+  }
+  for (const expert of [chair, second, third, sitter]) await giveAllMarks(expert, params, 8000)
+  await office.call(contract.goOnWithout, { params: missed, body: { accountId: fifth.accountId, reason: '住院' } })
+  const reads = async (who: Person) => (await who.call(contract.listProgress, { params: ofOffice })).items[0]?.calibration !== null
+  expect(await Promise.all([office, ...parties].map(reads))).toEqual([true, false, false])
+})
+
+test('marks that were given are dropped by their giver, or by two people of whom neither belongs to the unit', async () => {
+  const planted = await plant([chair, second, third, fourth])
+  await holdSession([chair, second, third, fourth], planted.params)
+  const [fellow, colleague] = [await ofUnitAtOffice(), await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '傅复核' })]
+  const aside = async () => (await seen(chair, planted.params)).panel.filter(({ standing }) => standing === 'RECUSED').length
+  const asker = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '何主任' })
+  expect(await asker.refusal(putConflict, kin(planted, fourth))).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  expect([await aside(), (await fellow.call(listAgreements)).others]).toEqual([0, []])
+  const [asked] = (await colleague.call(listAgreements)).others
+  await colleague.call(decideAgreement, { params: { agreementId: asked?.id ?? '' }, body: { agreed: true } })
+  expect(await aside()).toBe(1)
+  const own = { assessmentId: planted.ofOffice.assessmentId, unitId: planted.ofUnit.organisationId }
+  await third.call(declareMyConflict, { params: own, body: { ground: 'KIN' } })
+  expect(await aside()).toBe(2)
+})
+
+test('the seed of a replacement is made with the lot, and nobody is in it who could read the marks at the office', async () => {
+  const planted = await plant([chair, second, third])
+  const { params, ofOffice, ofUnit } = planted
+  await holdSession([chair, second, third], params)
+  await addToPool(planted, office)
+  const own = { assessmentId: ofOffice.assessmentId, unitId: ofUnit.organisationId }
+  await third.call(declareMyConflict, { params: own, body: { ground: 'KIN' } })
+  const lot = async () => (await office.call(getPanels, { params: ofOffice })).replacements[0]
+  expect(await lot()).toMatchObject({ drawnId: null, seed: '' })
+  await addToPool(planted, fourth)
+  await office.call(fillSeats, { params: ofOffice, body: {} })
+  expect(await lot()).toMatchObject({ drawnId: fourth.accountId, seed: expect.stringMatching(/^\w{32}$/) })
+})
+
+test('an expert who has come to the unit since the draw gives it no marks; one who left and became an auditor gets no post again', async () => {
+  const [moved, auditor] = [await home.signIn('EXPERT', '甲镇党委'), await home.signIn('AUDITOR', '省委')]
+  const planted = await ended([chair, second, moved])
+  await alsoAs(moved, 'RECORDER', '甲村党支部')
+  expect(await moved.ask(contract.giveMarks, { params: planted.params, body: both(9900) })).toMatchObject({ body: { code: 'SAME_PERSON' } })
+  await addToPool(planted, auditor)
+  await office.call(putExpert, { params: about(planted, auditor), body: { takesPart: false } })
+  const again = await office.refusal(putExpert, { params: about(planted, auditor), body: { takesPart: true } })
+  expect(again).toMatchObject({ code: 'POSTS_SEPARATE' })
+})
+
+test('every walled table shows nothing without a scope or to another unit, and the unit only what is said to it', async () => {
+  const { ofOffice, params } = await ended([chair, second, third])
+  await second.call(contract.putPad, { params, body: { marks: { 1: 8800 }, reasons: {} } })
+  const [{ county, path: ofAll }, { path }] = [home.node('甲镇党委'), home.node('甲村党支部')]
+  // What no session writes; results.test.ts and appraisal/appraisal.test.ts look at the rows that are really written.
+  const [inAll, inUnit] = [
+    { county, assessmentId: ofOffice.assessmentId },
+    { county, sessionId: params.sessionId, path },
+  ]
+  const [id, byName, at] = [randomUUID(), '某人', new Date()]
+  const person = { ...inAll, path: ofAll, memberId: id, name: byName }
+  const rows = {
+    edition: { ...inAll, path: ofAll, number: 1, title: '', scheme: {}, changes: {}, byName },
+    comment: { ...inUnit, id, consulted: 1, byName },
+    appraisal: { ...inAll, state: 'DURING', focus: '', meetsOn: dayOf(at), contentHash: Buffer.alloc(1) },
+    secretary: { ...person, unitName: '', areaCode: '', facts: {} },
+    voter: person,
+    finding: { ...inUnit, id, place: 1, code: '1', value: 0, reason: '', byAppeal: false, accountId: id, byName },
+    result: { ...inUnit, number: 1, feedback: {}, restsOn: {}, accountId: id, byName, toldAt: at },
+    acceptance: { ...inUnit, number: 1, byName },
+    appeal: { ...inUnit, id, number: 1, code: '1', grounds: '', state: 'ASKED' },
+    mending: { ...inUnit, id, code: '1', state: 'OPEN' },
+  }
+  await home.inside(async (ctx) => {
+    for (const [table, row] of Object.entries(rows)) await ctx.query(insert(`assessments.${table}`, row))
+  })
+  expect(await tablesShownIn(home, ofAll)).toEqual(walledTables.toSorted())
+  for (const scope of [undefined, '', home.node('乙村党支部').path, home.node('乙镇党委').path])
+    expect(await tablesShownIn(home, scope), String(scope)).toEqual([])
+  expect((await tablesShownIn(home, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
+})
+
+test('a unit that is merged away before its session is on the 今天 of no expert, and its session does not begin', async () => {
+  const expert = await home.signIn('EXPERT', '甲镇党委')
+  const { params, ofUnit, ofOffice } = await plant([expert])
+  const endOn = (day: string | null) =>
+    home.inside((ctx) => ctx.query(sql`update organisations.organisation set dissolved_on = ${day} where id = ${ofUnit.organisationId}`))
+  await endOn(dayOf(new Date()))
+  onTestFinished(async () => void (await endOn(null)))
+  expect(await tasksOf(expert, params)).toEqual([])
+  expect(await refusedStep(expert, params, 'BEGIN')).toBe('WRONG_STATE')
+  expect((await office.call(contract.listProgress, { params: ofOffice })).items).toEqual([])
+})

@@ -1,0 +1,152 @@
+/** Calibration 合议: once all have given their marks they are open to the panel, explained or changed with a reason, and settled by the chair. */
+import type { z } from 'zod'
+import type { BodyOf } from '#contract/operation'
+import type { calibrateMark, Calibration, goOnWithout, standings } from '#contract/appraisal/sessions'
+import { cannot, type Context, DomainError, fewNames, insert, sentAgain, sql } from '#platform'
+import { whatChanged, type Given, leastScores, panelMean, reckon, standingOut } from '#rules'
+import { change, happened, isOpen, openWhenAllGave, recordStep, type Seated, type Sitting } from './lifecycle.ts'
+import { listOwnTurns, marked, mustBeMarked, seatColumns } from './marks.ts'
+import { refuseParty } from './conflictsOfInterest.ts'
+import { type Seat, scoresThatCount, seatsOf, whenOf } from '../read.ts'
+
+const mostTurns = 200
+
+export type Panellist = Seat & { standing: (typeof standings)[number]; owes: boolean }
+
+/** Who has given, and from whom something is awaited. Until the marks are open it tells nothing of them. */
+export async function panelOf(ctx: Context, { session, assessment }: Sitting): Promise<Panellist[]> {
+  const scores = await scoresThatCount(ctx, session)
+  const far = session.state === 'CALIBRATING' ? standingOut(scores, whenOf(assessment)) : []
+  const silent = new Set(
+    scores.filter(({ reasons }, n) => far[n]?.some((code) => reasons[code] === undefined)).map((each) => each.accountId),
+  )
+  return (await seatsOf(ctx, session)).map((seat) => {
+    const gave = scores.some(({ accountId }) => accountId === seat.accountId)
+    const standing = seat.recusedAt === null ? (gave ? 'GIVEN' : seat.missed ? 'MISSED' : 'AWAITED') : 'RECUSED'
+    return { ...seat, standing, owes: standing === 'AWAITED' || (!seat.missed && silent.has(seat.accountId)) }
+  })
+}
+
+/** The chair settles; where the chair stood aside or is no longer awaited, any of the others. */
+export const settles = (seat: Seat, panel: readonly Seat[]): boolean =>
+  !seat.missed && (seat.chairs || !panel.some(({ chairs, recusedAt, missed }) => chairs && recusedAt === null && !missed))
+
+/** The only way by which a mark reaches anybody but its giver; null until all have given theirs. */
+export async function calibrationOf(ctx: Context, sitting: Sitting): Promise<z.output<typeof Calibration> | null> {
+  const { session, assessment } = sitting
+  if (!isOpen(session)) return null
+  const when = whenOf(assessment)
+  const turns = await ctx.query(sql<Given & { accountId: string; name: string; givenAt: string }>`
+    select s.account_id, e.name, s.marks, s.reasons, s.given_at from assessments.score s join assessments.seat e using (county, session_id, account_id)
+    where s.county = ${session.county} and s.session_id = ${session.id} and e.recused_at is null order by s.account_id, s.turn`)
+  const last = turns.filter(({ accountId }, n) => turns[n + 1]?.accountId !== accountId)
+  const far = standingOut(last, when)
+  const lines = marked(sitting).map(({ code }) => {
+    const marks = last.map(({ accountId, marks: given, reasons }, n) => ({
+      accountId,
+      mark: given[code] ?? 0,
+      reason: reasons[code] ?? '',
+      standsOut: far[n]?.includes(code) ?? false,
+    }))
+    const all = marks.map(({ mark }) => mark)
+    const { mean, sentence } = panelMean(all, when)
+    return { code, mean, sentence, marks }
+  })
+  const changes = turns.flatMap((turn, n) => {
+    const before = turns[n - 1]
+    const by = { name: turn.name, at: turn.givenAt }
+    return before?.accountId === turn.accountId ? whatChanged(before, turn).map((each) => ({ ...each, ...by })) : []
+  })
+  const counting = last.map(({ marks }) => marks)
+  return {
+    lines,
+    changes: changes.toSorted((a, b) => a.at.localeCompare(b.at)),
+    reckoning: reckon(assessment.scheme, session.measured ?? {}, counting, when),
+  }
+}
+
+function mustBeCalibrating({ session: { state } }: Sitting): void {
+  if (state === 'SETTLED') throw cannot('WRONG_STATE', '评分已经确定，不能再改。', 'The marks are settled and no longer change.')
+  if (state !== 'CALIBRATING')
+    throw cannot(
+      'WRONG_STATE',
+      '专家的评分还没有交齐，交齐后才能合议。',
+      'Not all experts have given their marks; calibration begins after that.',
+    )
+}
+
+/** Adds a turn in which one mark is another, or has its reason. */
+export async function calibrate(ctx: Context, seated: Seated, id: string, { code, mark, reason }: BodyOf<typeof calibrateMark>) {
+  const turns = await listOwnTurns(ctx, seated)
+  const said = (turn: Given | undefined) => turn && { mark: turn.marks[code], reason: turn.reasons[code] }
+  const taken = await ctx.find(sql`select from assessments.score where county = ${seated.session.county} and id = ${id}`)
+  if (sentAgain(taken === undefined ? undefined : (said(turns.find((turn) => turn.id === id)) ?? {}), {}, { mark, reason }) !== undefined)
+    return
+  mustBeCalibrating(seated)
+  mustBeMarked(seated, code, 'body.code')
+  const last = turns.at(-1)
+  if (last === undefined) throw new DomainError('WRONG_STATE')
+  if (last.marks[code] === mark && last.reasons[code] === reason) return
+  if (turns.length >= mostTurns)
+    throw cannot('TOO_MANY_CHANGES', '调整次数太多，请组长确定评分。', 'Too many changes; ask the chair to settle.')
+  const next = { marks: { ...last.marks, [code]: mark }, reasons: { ...last.reasons, [code]: reason } }
+  await ctx.query(insert('assessments.score', { ...seatColumns(seated), id, turn: turns.length + 1, ...next, givenAt: ctx.now }))
+  // A new version: the chair settles only what they have seen.
+  await change(ctx, seated.session, { state: 'CALIBRATING' })
+  happened(ctx, 'assessments.marks.calibrated', seated)
+}
+
+export async function settle(ctx: Context, seated: Seated, version: number): Promise<void> {
+  const { session, seat } = seated
+  const panel = await panelOf(ctx, seated)
+  if (!settles(seat, panel)) throw cannot('NOT_LEADING', '评分由组长确定。', 'The chair settles the marks.')
+  if (session.state === 'SETTLED') return
+  mustBeCalibrating(seated)
+  if (version !== session.version)
+    throw cannot('STALE_VERSION', '评分刚有变动，请看过之后再确定。', 'The marks have just changed. Look at them, then settle.')
+  const silent = panel.filter(({ owes }) => owes).map(({ name }) => name)
+  const { zh, en } = fewNames(silent)
+  if (silent.length > 0)
+    throw cannot(
+      'REASON_NEEDED',
+      `${zh}有评分与其他专家相差较大，写明理由或调整后才能确定。`,
+      `A mark of ${en} lies far from the others. It needs a reason or a change before the marks are settled.`,
+    )
+  await change(ctx, session, { state: 'SETTLED' })
+  await recordStep(ctx, seated, { kind: 'SETTLE' })
+  happened(ctx, 'assessments.session.settled', seated)
+}
+
+/**
+ * The office waits no longer for an expert: for their marks, their reason, or the chair's last word. Marks that were given still count, so that nobody
+ * chooses among them.
+ */
+export async function goOn(ctx: Context, sitting: Sitting, { accountId, reason }: BodyOf<typeof goOnWithout>): Promise<void> {
+  const { session, assessment } = sitting
+  const panel = (await panelOf(ctx, sitting)).filter(({ standing }) => standing !== 'RECUSED')
+  const expert = panel.find((each) => each.accountId === accountId)
+  if (expert === undefined) throw new DomainError('NOT_FOUND')
+  if (expert.missed) return
+  await refuseParty(ctx, session, accountId)
+  if (session.state !== 'SCORING' && session.state !== 'CALIBRATING')
+    throw cannot(
+      'WRONG_STATE',
+      '只有在考核会结束后、评分确定前，才能不再等一位专家。',
+      'Only after a session has ended and before its marks are settled.',
+    )
+  if (!expert.owes && !(session.state === 'CALIBRATING' && expert.chairs))
+    throw cannot('WRONG_STATE', `${expert.name}该交的都已经交了。`, `Nothing is awaited from ${expert.name}.`)
+  const least = leastScores(whenOf(assessment))
+  if (panel.filter((each) => each !== expert && !each.missed).length < (expert.standing === 'GIVEN' ? 1 : least))
+    throw cannot(
+      'TOO_FEW_LEFT',
+      `至少要有${least}位专家评分。请再等一等，或另请一位专家替补。`,
+      `At least ${least} experts must give their marks. Wait, or seat a replacement.`,
+    )
+  await ctx.query(
+    sql`update assessments.seat set missed = true where county = ${session.county} and session_id = ${session.id} and account_id = ${accountId}`,
+  )
+  await recordStep(ctx, sitting, { kind: 'GO_ON', aboutName: expert.name, reason })
+  happened(ctx, 'assessments.expert.missed', sitting)
+  await openWhenAllGave(ctx, sitting)
+}

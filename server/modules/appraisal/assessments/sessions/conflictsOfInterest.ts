@@ -1,0 +1,37 @@
+/** People of the office who are a party to a session: they belong to its unit, or sit or sat in its panel. They leave that panel to others. */
+import { holds, roleNames } from '#contract/roles'
+import { cannot, type Context, isOneOf, type RawBuilder, sql } from '#platform'
+import { belongsTo } from '../findings.ts'
+import type { Assessment, Session } from '../read.ts'
+
+const running = roleNames.filter((role) => holds(role, 'run:assessment', true))
+
+/** `a/b/` and `a/`. */
+const pathsAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1))
+
+/** Accounts of those who run assessments, at the office or above it. @param which SQL about the account `a` */
+export async function atOfficeOrAbove(ctx: Context, { path }: Assessment, which: RawBuilder<boolean>): Promise<string[]> {
+  const rows = await ctx.query(sql<{ id: string }>`
+    select distinct a.id from organisations.organisation o join platform.post p on p.node_id = o.id join platform.account a on a.id = p.account_id
+    where o.path = any(${pathsAbove(path)}::text[]) and p.role = any(${running}::text[]) and ${which}`)
+  return rows.map(({ id }) => id)
+}
+
+/** SQL: is the account `a` that of a party? */
+export function partyTo(session: Session): RawBuilder<boolean> {
+  const seated = sql`array(select account_id from assessments.seat where county = ${session.county} and session_id = ${session.id})`
+  return sql<boolean>`(${isOneOf({ accounts: seated })} or ${belongsTo(session)})`
+}
+
+export const isParty = async (ctx: Context, session: Session): Promise<boolean> =>
+  (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${partyTo(session)}`)) !== undefined
+
+/** Before the caller takes an expert out of a panel; anybody may take themselves out. @throws DomainError SAME_PERSON */
+export async function refuseParty(ctx: Context, session: Session, expertId: string): Promise<void> {
+  if (expertId === ctx.account.id || !(await isParty(ctx, session))) return
+  throw cannot(
+    'SAME_PERSON',
+    `您是${session.unitName}的人，或在它的专家组里，不能决定谁退出这个组。请专家本人或另一位同志办理。`,
+    `You belong to ${session.unitName} or to its panel, and do not decide who leaves that panel. The expert does, or another person.`,
+  )
+}

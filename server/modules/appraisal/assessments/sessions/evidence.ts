@@ -1,0 +1,105 @@
+/** Evidence in a session: the rows of a figure, the record behind a row, and a sample. It is opened and never handed out, and the unit sees who opened what. */
+import { randomBytes } from 'node:crypto'
+import type { z } from 'zod'
+import { type Fact, type FactQuery, factsIn, factWords } from '#contract/appraisal/facts'
+import type { EvidenceQuery, EvidenceRecord } from '#contract/appraisal/sessions'
+import { cannot, type Context, hashOf, idOf, insert, Scope, type Sentence, sql } from '#platform'
+import { Dice } from '#rules'
+import { recordsOf } from '../facts.ts'
+import { change, happened, mustLead, type Seated, type Sitting } from './lifecycle.ts'
+import { listFactRows } from '../measure.ts'
+
+/** As many as can be looked at in a few minutes. */
+const sampleSize = 3
+const sameOpeningMilliseconds = 600_000
+
+/** A page asks again by itself: that is no new opening for the unit, though the audit has it. @param key of what is opened */
+async function recordOpening(ctx: Context, { session, seat }: Seated, key: string, what: Sentence): Promise<void> {
+  const { county, id: sessionId, path } = session
+  const { accountId, name } = seat
+  const id = idOf(hashOf([accountId, key, Math.floor(ctx.now.getTime() / sameOpeningMilliseconds)]))
+  await ctx.query(
+    sql`${insert('assessments.opening', { county, sessionId, id, path, accountId, name, what, at: ctx.now })} on conflict do nothing`,
+  )
+  ctx.audit({ operation: 'assessments.evidence.opened', county, subjectId: sessionId, rows: 1 })
+}
+
+/** The newest first. */
+export const listOpenings = (ctx: Context, { session: { county, id } }: Sitting) =>
+  ctx.query(sql<{ id: string; name: string; what: Sentence; at: string }>`
+    select id, name, what, at from assessments.opening where county = ${county} and session_id = ${id} order by at desc, id`)
+
+const isRead = ({ assessment }: Sitting, fact: Fact) => assessment.scheme.indicators.some(({ formula }) => factsIn(formula).includes(fact))
+const notEvidence = () =>
+  cannot(
+    'NOT_EVIDENCE',
+    '这不在本次考核查阅的范围内。请从指标或抽查结果里打开。',
+    'This is no evidence of this assessment. Open it from an indicator or from the sample.',
+  )
+
+export async function openRows(ctx: Context, seated: Seated, query: z.output<typeof FactQuery>) {
+  if (!isRead(seated, query.fact)) throw notEvidence()
+  const rows = await listFactRows(ctx, seated.assessment, seated.session, query)
+  const { zh, en } = factWords[query.fact]
+  await recordOpening(ctx, seated, query.fact, { zh: `清单：${zh}`, en: `The list of ${en}` })
+  return rows
+}
+
+/** Of the sample, or behind a row of a fact that the scheme reads: nothing else of the unit is evidence. */
+async function isEvidence(ctx: Context, { session, assessment }: Sitting, gatheringId: string, fact: Fact | undefined): Promise<boolean> {
+  if (fact === undefined) return session.sample?.rows.some(({ gatheringIds }) => gatheringIds.includes(gatheringId)) === true
+  if (!isRead({ session, assessment }, fact)) return false
+  return (await recordsOf(ctx, session.path, assessment.year)(fact)).some(({ gatheringIds }) => gatheringIds?.includes(gatheringId))
+}
+
+type Shown = z.output<typeof EvidenceRecord>
+
+/** What was discussed and decided; never who came, or who said what. @throws DomainError NOT_EVIDENCE, NOT_FOUND */
+async function getRecord(ctx: Context, sitting: Sitting, { gatheringId, fact }: z.output<typeof EvidenceQuery>): Promise<Shown> {
+  if (!(await isEvidence(ctx, sitting, gatheringId, fact))) throw notEvidence()
+  const { fileIds, ...record } = await ctx.get(sql<Omit<Shown, 'pictureIds' | 'otherFiles'> & { fileIds: string[] }>`
+    select o.short_name as organisation_name, g.title, g.held_on, g.expected, g.present, g.minutes, g.file_ids,
+      jsonb_path_query_array(g.agenda, '$[*].title') as agenda, jsonb_path_query_array(g.resolutions, '$[*].title') as resolutions
+    from organisations.organisation o join meetings.gathering g on g.county = o.county and g.organisation_id = o.id
+    where ${new Scope(sitting.session.path).covers(sql`o.path`)} and g.id = ${gatheringId} and g.state in ('CONFIRMED', 'ARCHIVED')`)
+  const pictures = await ctx.query(
+    sql<{ id: string }>`select id from platform.file where id = any(${fileIds}::uuid[]) and media_type like 'image/%' order by id`,
+  )
+  return { ...record, pictureIds: pictures.map(({ id }) => id), otherFiles: fileIds.length - pictures.length }
+}
+
+export async function openRecord(ctx: Context, seated: Seated, query: z.output<typeof EvidenceQuery>): Promise<Shown> {
+  const record = await getRecord(ctx, seated, query)
+  const which = `${record.organisationName} ${record.heldOn}`
+  await recordOpening(ctx, seated, query.gatheringId, { zh: `会议记录：${which}`, en: `The record of ${which}` })
+  return record
+}
+
+/** Only pictures: a browser offers any other file for download. @throws DomainError NOT_EVIDENCE */
+export async function openPicture(ctx: Context, seated: Seated, query: z.output<typeof EvidenceQuery>, fileId: string): Promise<void> {
+  const { pictureIds, organisationName, heldOn } = await getRecord(ctx, seated, query)
+  if (!pictureIds.includes(fileId)) throw notEvidence()
+  await recordOpening(ctx, seated, fileId, { zh: `照片：${organisationName} ${heldOn}`, en: `A picture of ${organisationName} ${heldOn}` })
+}
+
+/**
+ * Draws among the year's confirmed gatherings, in the order of their ids, by a seed that nobody knew before. Asked again, it stays what it was.
+ * @throws DomainError NOT_LEADING, WRONG_STATE, NOTHING_TO_DRAW
+ */
+export async function drawSample(ctx: Context, seated: Seated): Promise<void> {
+  const { session, assessment } = seated
+  if (session.sample !== null) return
+  mustLead(seated)
+  const all = (await recordsOf(ctx, session.path, assessment.year)('gatherings'))
+    .map(({ organisationName, day, what, lacks, gatheringIds = [] }) => ({ organisationName, day, what, lacks, gatheringIds }))
+    .toSorted((a, b) => (a.gatheringIds.join() < b.gatheringIds.join() ? -1 : 1))
+  if (all.length === 0)
+    throw cannot(
+      'NOTHING_TO_DRAW',
+      '这个单位这一年没有已确认的会议记录，没有可抽的。',
+      'This unit has no confirmed gathering in that year to draw from.',
+    )
+  const seed = randomBytes(8).toString('hex')
+  await change(ctx, session, { sample: { seed, among: all.length, rows: new Dice(seed).shuffled(all).slice(0, sampleSize) } })
+  happened(ctx, 'assessments.sample.drawn', seated)
+}

@@ -1,0 +1,252 @@
+/**
+ * The life of a session.
+ *
+ * WAITING until an expert begins it: the records are frozen and the room opens. HOLDING and INTERRUPTED take turns, and only the first counts against its
+ * stated length. Ended, it is SCORING until everybody who is awaited has given their marks; then they are open to the panel, and it is CALIBRATING until the
+ * chair has SETTLED them. A change of the panel takes it back as far as needed.
+ */
+import { randomUUID } from 'node:crypto'
+import type { BodyOf } from '#contract/operation'
+import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/appraisal/sessions'
+import { cannot, type Context, insert, type Node, sentAgain, type Services, sql, update, wrong } from '#platform'
+import { closeRoom, findRoom, openRoom, peopleOf, ring, sayInRoom } from '#modules/core/rooms'
+import { dayOf, leastScores } from '#rules'
+import { measure } from '../measure.ts'
+import { peopleOfUnit } from '../panels/units.ts'
+import {
+  type Assessment,
+  assessmentOf,
+  getAssessment,
+  getSeated,
+  isVoid,
+  officeOf,
+  scoresThatCount,
+  type Seat,
+  seatsOf,
+  type Session,
+  whenOf,
+} from '../read.ts'
+
+export interface Sitting {
+  session: Session
+  assessment: Assessment
+}
+export type Seated = Sitting & { seat: Seat }
+
+/** A session for one of its experts, until the assessment is closed. @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED */
+export async function getOpenSeat(ctx: Context, office: Node, id: string, holding: { lock?: boolean } = {}): Promise<Seated> {
+  const seated = await getSeated(ctx, office, id, holding)
+  if (seated.assessment.state === 'CLOSED')
+    throw cannot(
+      'ASSESSMENT_CLOSED',
+      '这次考核已经结束，材料不再对专家开放。',
+      'This assessment is closed, and no longer open to its experts.',
+    )
+  return seated
+}
+
+/** The same, held, for an expert who still has a say. @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED, WENT_ON_WITHOUT */
+export async function getActing(ctx: Context, office: Node, id: string): Promise<Seated> {
+  const seated = await getOpenSeat(ctx, office, id, { lock: true })
+  if (seated.seat.missed)
+    throw cannot(
+      'WENT_ON_WITHOUT',
+      '考核办公室已决定这一场不再等您，您现在提交的内容不计入。有疑问请联系考核办公室。',
+      'The office has gone on without you in this session, so what you send now does not count. Ask the office if in doubt.',
+    )
+  return seated
+}
+
+export const isLive = ({ state }: Pick<Session, 'state'>): boolean => state === 'HOLDING' || state === 'INTERRUPTED'
+export const isOpen = ({ state }: Pick<Session, 'state'>): boolean => state === 'CALIBRATING' || state === 'SETTLED'
+export const leads = ({ session, seat }: Seated): boolean => !seat.missed && (seat.chairs || session.leaderId === seat.accountId)
+
+/** How long it has really been held. */
+export const heldSecondsOf = ({ heldSeconds, runningSince }: Session, now: Date): number =>
+  heldSeconds + (runningSince === null ? 0 : Math.max(0, Math.round((now.getTime() - Date.parse(runningSince)) / 1000)))
+
+export const change = (ctx: Context, { county, id }: Session, to: Partial<Session>) =>
+  ctx.query(update('assessments.session', { county, id }, to))
+
+/** Event and audit, at the organisation that assesses: nothing of it shows on the unit's screens. */
+export const happened = (ctx: Context, type: string, { session, assessment }: Sitting): void =>
+  ctx.happened(type, officeOf(assessment), session.id, {
+    data: { assessmentId: assessment.id, unitId: session.unitId },
+  })
+
+interface Step {
+  kind: (typeof sessionSteps)[number]
+  id?: string
+  aboutName?: string
+  reason?: string | undefined
+}
+
+/** The session must be held by the transaction. */
+export async function recordStep(ctx: Context, { session, assessment }: Sitting, { id = randomUUID(), ...step }: Step): Promise<void> {
+  const { county, id: sessionId } = session
+  const { turn } = await ctx.get(
+    sql<{ turn: number }>`select count(*)::int + 1 as turn from assessments.step where county = ${county} and session_id = ${sessionId}`,
+  )
+  const byName = ctx.caller.account?.name ?? ''
+  await ctx.query(insert('assessments.step', { county, sessionId, id, path: assessment.path, turn, at: ctx.now, byName, ...step }))
+}
+
+export const notBegun = () => cannot('WRONG_STATE', '这场考核会还没有开始。', 'This session has not begun yet.')
+
+function mustBeLive({ session }: Sitting): void {
+  if (session.state === 'WAITING') throw notBegun()
+  if (!isLive(session)) throw cannot('WRONG_STATE', '这场考核会已经结束。', 'This session has ended.')
+}
+
+export function mustLead(seated: Seated): void {
+  mustBeLive(seated)
+  if (!leads(seated))
+    throw cannot(
+      'NOT_LEADING',
+      '这一步由组长办。组长不在时，请先按“代为主持”。',
+      'This is for the chair. If the chair is away, take the lead first.',
+    )
+}
+
+/** The chair begins on its day; the others once its time has come and the chair has not. */
+function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Date): void {
+  if (assessment.state !== 'PUBLISHED' && assessment.state !== 'BEGUN')
+    throw cannot('WRONG_STATE', '考核方案还没有发布，发布后才能开始。', 'The scheme is not published yet; a session begins after that.')
+  if (startsAt === null)
+    throw cannot('TOO_EARLY', '这一场还没有排定时间，请联系考核办公室。', 'This session has no time yet. Ask the office.')
+  const day = dayOf(new Date(startsAt))
+  if (dayOf(now) < day)
+    throw cannot('TOO_EARLY', `这一场排在${day}，当天才能开始。`, `This session is on ${day}, and can begin on that day.`)
+  if (!seat.chairs && now < new Date(startsAt))
+    throw cannot(
+      'TOO_EARLY',
+      '还没到开始时间。到时组长不在，您可以代为开始。',
+      'It is not time yet. If the chair is away then, you may begin.',
+    )
+}
+
+/** Its id is that of the session. One that a host has ended opens again when the session is resumed. */
+export const openVideo = (ctx: Context, { session: { id, unitName }, assessment: { organisationId, county, title } }: Sitting) =>
+  openRoom(ctx, { id, at: { id: organisationId, county }, kind: 'session', subjectId: id, title: `${title} · ${unitName}` })
+
+async function begin(ctx: Context, seated: Seated): Promise<void> {
+  const { session, seat } = seated
+  // Its scheme may be changed until this very moment.
+  const assessment = await getAssessment(ctx, { county: session.county, id: seated.assessment.organisationId }, session.assessmentId, {
+    lock: true,
+  })
+  mustBeTime({ ...seated, assessment }, ctx.now)
+  if (
+    (await ctx.find(sql`select from assessments.session s where county = ${session.county} and id = ${session.id} and ${isVoid}`)) !==
+    undefined
+  )
+    throw cannot(
+      'WRONG_STATE',
+      `${session.unitName}已经撤销或合并，这一场不用举行了。`,
+      `${session.unitName} was dissolved or merged: this session is not held.`,
+    )
+  await ctx.query(sql`
+    update assessments.assessment set state = 'BEGUN', version = version + 1
+    where county = ${assessment.county} and id = ${assessment.id} and state = 'PUBLISHED'`)
+  const measured = await measure(ctx, assessment, session)
+  await change(ctx, session, { state: 'HOLDING', measured, runningSince: ctx.now.toISOString(), leaderId: seat.accountId })
+  await openVideo(ctx, seated)
+  happened(ctx, 'assessments.session.begun', seated)
+}
+
+/** Any expert interrupts and resumes, since it may be the chair's line that dropped. What is so already is not done again. */
+export async function takeStep(
+  ctx: Context,
+  services: Services,
+  seated: Seated,
+  id: string,
+  { kind, reason }: BodyOf<typeof putSessionStep>,
+): Promise<void> {
+  const { session, seat } = seated
+  const before = await ctx.find(
+    sql<{ kind: string }>`select kind from assessments.step where county = ${session.county} and session_id = ${session.id} and id = ${id}`,
+  )
+  const isSo = {
+    BEGIN: isLive(session),
+    INTERRUPT: session.state === 'INTERRUPTED',
+    RESUME: session.state === 'HOLDING',
+    END: !isLive(session) && session.state !== 'WAITING',
+    LEAD: leads(seated),
+  }
+  if (sentAgain(before, { kind }, {}) !== undefined || isSo[kind]) return
+  if (kind !== 'BEGIN' || session.state !== 'WAITING') mustBeLive(seated)
+  if (kind === 'END') mustLead(seated)
+  await recordStep(ctx, seated, { id, kind, reason })
+  const stopped = { heldSeconds: heldSecondsOf(session, ctx.now), runningSince: null }
+  switch (kind) {
+    case 'BEGIN':
+      return begin(ctx, seated)
+    case 'INTERRUPT':
+      await change(ctx, session, { state: 'INTERRUPTED', ...stopped })
+      return happened(ctx, 'assessments.session.interrupted', seated)
+    case 'RESUME':
+      await change(ctx, session, { state: 'HOLDING', runningSince: ctx.now.toISOString() })
+      await openVideo(ctx, seated)
+      return happened(ctx, 'assessments.session.resumed', seated)
+    case 'LEAD':
+      await change(ctx, session, { leaderId: seat.accountId })
+      return happened(ctx, 'assessments.session.led', seated)
+    case 'END':
+      await change(ctx, session, { state: 'SCORING', item: null, ...stopped })
+      await closeRoom(ctx, services, session.id)
+      happened(ctx, 'assessments.session.ended', seated)
+      return openWhenAllGave(ctx, { ...seated, session: { ...session, state: 'SCORING' } })
+  }
+}
+
+/** @throws DomainError INVALID */
+export function getIndicator({ assessment }: Sitting, code: string, path = 'body.code') {
+  const found = assessment.scheme.indicators.find((each) => each.code === code && each.kind !== 'GROUP')
+  if (found === undefined) throw wrong('INVALID', path, `方案里没有指标 ${code}。`, `The scheme has no indicator ${code}.`)
+  return found
+}
+
+/** The first item ends the reading: it rings for the unit, unless somebody of it has come. Who entered by the ring reads the item in the room. */
+export async function turnTo(ctx: Context, services: Services, seated: Seated, { code }: BodyOf<typeof putSessionItem>): Promise<void> {
+  mustLead(seated)
+  const { id, item, unitId, unitName } = seated.session
+  const { name } = getIndicator(seated, code)
+  if (item === code) return
+  await change(ctx, seated.session, { item: code })
+  if ((await findRoom(ctx, id))?.endedAt !== null) return
+  await sayInRoom(ctx, services, id, { zh: `现在谈：${name}`, en: `We turn to: ${name}` })
+  if (item !== null) return
+  const theirs = await peopleOfUnit(ctx, unitId)
+  const hasCome = (await peopleOf(ctx, id)).some(({ accountId, here }) => here && theirs.includes(accountId ?? ''))
+  if (!hasCome) await ring(ctx, services, id, theirs, unitName)
+}
+
+/** Has everybody given who is awaited, and are they enough? */
+async function allGave(ctx: Context, { session, assessment }: Sitting): Promise<boolean> {
+  const given = new Set((await scoresThatCount(ctx, session)).map(({ accountId }) => accountId))
+  const awaited = (await seatsOf(ctx, session)).filter((seat) => seat.recusedAt === null && !seat.missed && !given.has(seat.accountId))
+  return awaited.length === 0 && given.size >= leastScores(whenOf(assessment))
+}
+
+export async function openWhenAllGave(ctx: Context, sitting: Sitting): Promise<void> {
+  if (sitting.session.state !== 'SCORING' || !(await allGave(ctx, sitting))) return
+  await change(ctx, sitting.session, { state: 'CALIBRATING' })
+  await recordStep(ctx, sitting, { kind: 'OPEN' })
+  happened(ctx, 'assessments.session.opened', sitting)
+}
+
+/**
+ * Call it after an expert has stood aside or a seat was added, in the same transaction. Marks that were open or settled are calibrated again; while somebody
+ * is awaited or too few are left, they are closed again, so that a replacement sees none. Emits `assessments.session.reopened` when it was SETTLED.
+ * @throws DomainError ASSESSMENT_CLOSED
+ */
+export async function panelChanged(ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<void> {
+  const session = await ctx.get(sql<Session>`select * from assessments.session where county = ${county} and id = ${id} for no key update`)
+  const sitting = { session, assessment: await assessmentOf(ctx, session) }
+  if (sitting.assessment.state === 'CLOSED')
+    throw cannot('ASSESSMENT_CLOSED', '这次考核已经结束，专家组不能再变。', 'This assessment is closed, and its panels no longer change.')
+  if (!isOpen(session)) return openWhenAllGave(ctx, sitting)
+  await change(ctx, session, { state: (await allGave(ctx, sitting)) ? 'CALIBRATING' : 'SCORING' })
+  await recordStep(ctx, sitting, { kind: 'REOPEN' })
+  if (session.state === 'SETTLED') happened(ctx, 'assessments.session.reopened', sitting)
+}

@@ -1,0 +1,108 @@
+/** What an expert writes in a session: the pad, notes, and the marks, which are given once and alone. */
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import type { BodyOf } from '#contract/operation'
+import type { giveMarks, putPad, putSessionNote } from '#contract/appraisal/sessions'
+import { cannot, type Context, insert, put, sentAgain, sql, wrong } from '#platform'
+import { type Given, isExtreme } from '#rules'
+import { getIndicator, happened, notBegun, openWhenAllGave, type Seated, type Sitting } from './lifecycle.ts'
+
+const mostNotes = 300
+
+/** The indicators that the panel marks. */
+export const marked = ({ assessment }: Sitting) => assessment.scheme.indicators.filter(({ kind }) => kind === 'RUBRIC')
+
+/** @throws DomainError INVALID */
+export function mustBeMarked(sitting: Sitting, code: string, path: string): void {
+  const { kind, name } = getIndicator(sitting, code, path)
+  if (kind !== 'RUBRIC') throw wrong('INVALID', path, `“${name}”不由专家评分。`, `“${name}” is not marked by the panel.`)
+}
+
+/** SQL: the rows of this expert in this session. */
+export const ofSeat = ({ session, seat }: Seated) =>
+  sql`county = ${session.county} and session_id = ${session.id} and account_id = ${seat.accountId}`
+
+/** The columns that say whose a row is, and who may read it. */
+export const seatColumns = ({ session, assessment, seat }: Seated) => ({
+  county: session.county,
+  sessionId: session.id,
+  accountId: seat.accountId,
+  path: assessment.path,
+})
+
+/** All that this expert gave, the first turn first. */
+export const listOwnTurns = (ctx: Context, seated: Seated) =>
+  ctx.query(sql<Given & { id: string }>`select id, marks, reasons from assessments.score where ${ofSeat(seated)} order by turn`)
+
+export const readPad = async (ctx: Context, seated: Seated): Promise<Given> =>
+  (await ctx.find(sql<Given>`select marks, reasons from assessments.pad where ${ofSeat(seated)}`)) ?? { marks: {}, reasons: {} }
+
+const alreadyGiven = () =>
+  cannot(
+    'ALREADY_GIVEN',
+    '您已经提交了评分，提交后不能再改。等大家都交齐，可以在合议时写明理由调整。',
+    'You have given your marks, and they cannot be changed. Once all have given theirs, you may change one in calibration, with a reason.',
+  )
+
+function mustFit(seated: Seated, written: Record<'marks' | 'reasons', object>): void {
+  if (seated.session.state === 'WAITING') throw notBegun()
+  for (const part of ['marks', 'reasons'] as const)
+    for (const code of Object.keys(written[part])) mustBeMarked(seated, code, `body.${part}.${code}`)
+}
+
+const withoutEmpty = <T>(all: Readonly<Record<string, T | null>>): Record<string, T> =>
+  Object.fromEntries(Object.entries(all).filter((entry): entry is [string, T] => entry[1] !== null && String(entry[1]).trim() !== ''))
+
+export async function keepPad(ctx: Context, seated: Seated, changes: BodyOf<typeof putPad>): Promise<Given> {
+  mustFit(seated, changes)
+  if ((await listOwnTurns(ctx, seated)).length > 0) throw alreadyGiven()
+  const before = await readPad(ctx, seated)
+  const pad = {
+    marks: withoutEmpty({ ...before.marks, ...changes.marks }),
+    reasons: withoutEmpty({ ...before.reasons, ...changes.reasons }),
+  }
+  await ctx.query(put('assessments.pad', ['county', 'sessionId', 'accountId'], { ...seatColumns(seated), ...pad }))
+  return pad
+}
+
+/** The same marks once more, from whichever device, count once; others are refused. */
+export async function give(ctx: Context, seated: Seated, body: BodyOf<typeof giveMarks>): Promise<void> {
+  mustFit(seated, body)
+  const { marks } = body
+  const reasons = withoutEmpty(body.reasons)
+  const [first] = await listOwnTurns(ctx, seated)
+  if (first !== undefined) {
+    if (isDeepStrictEqual([first.marks, first.reasons], [{ ...marks }, reasons])) return
+    throw alreadyGiven()
+  }
+  for (const { code, name } of marked(seated)) {
+    const mark = marks[code]
+    if (mark === undefined) throw wrong('INVALID', `body.marks.${code}`, `“${name}”还没有评分。`, `“${name}” has no mark yet.`)
+    if (isExtreme(mark) && reasons[code] === undefined)
+      throw wrong('REASON_NEEDED', `body.reasons.${code}`, `“${name}”给0分或100分，请写明理由。`, `Say why “${name}” gets 0 or 100.`)
+  }
+  await ctx.query(insert('assessments.score', { ...seatColumns(seated), id: randomUUID(), turn: 1, marks, reasons, givenAt: ctx.now }))
+  await ctx.query(sql`delete from assessments.pad where ${ofSeat(seated)}`)
+  happened(ctx, 'assessments.marks.given', seated)
+  await openWhenAllGave(ctx, seated)
+}
+
+export async function takeNote(ctx: Context, seated: Seated, id: string, { code, text, at }: BodyOf<typeof putSessionNote>): Promise<void> {
+  const whose = seatColumns(seated)
+  const before = await ctx.find(sql<{ accountId: string; code: string | null; text: string }>`
+    select account_id, code, text from assessments.note where county = ${whose.county} and session_id = ${whose.sessionId} and id = ${id}`)
+  if (sentAgain(before, { accountId: whose.accountId }, { code, text }) !== undefined) return
+  if (code !== null) getIndicator(seated, code)
+  if ((await ctx.find(sql`select from assessments.note where ${ofSeat(seated)} offset ${mostNotes - 1} limit 1`)) !== undefined)
+    throw cannot('TOO_MANY_NOTES', `一场考核会最多记${mostNotes}条笔记。`, `A session takes ${mostNotes} notes of one expert at most.`)
+  const begun = new Date(Math.min(at === undefined ? Infinity : Date.parse(at), ctx.now.getTime()))
+  await ctx.query(insert('assessments.note', { ...whose, id, code, text, at: begun }))
+}
+
+/** The expert's own, oldest first. @param areOpen and those of the others who have not stood aside */
+export const listNotes = (ctx: Context, { session, seat }: Seated, areOpen: boolean) =>
+  ctx.query(sql<{ id: string; name: string; isOwn: boolean; code: string | null; text: string; at: string }>`
+    select n.id, e.name, n.account_id = ${seat.accountId} as is_own, n.code, n.text, n.at
+    from assessments.note n join assessments.seat e using (county, session_id, account_id)
+    where n.county = ${session.county} and n.session_id = ${session.id} and e.recused_at is null
+      and (${areOpen} or n.account_id = ${seat.accountId}) order by n.at, n.id`)

@@ -1,0 +1,145 @@
+/** What sessions put on 今天: of an expert, of the unit, and of the office. */
+import { holds } from '#contract/roles'
+import { type Context, fewNames, type Node, type Sentence, sql, type Task } from '#platform'
+import { clockOf, dayOf, leastScores } from '#rules'
+import { panelOf, settles } from './calibration.ts'
+import { isLive, type Seated, type Sitting } from './lifecycle.ts'
+import { assessmentOf, isVoid, listHeld, type Seat, type Session, sessionsOf, whenOf } from '../read.ts'
+
+type Said = Pick<Task, 'title' | 'note' | 'act'> & Partial<Pick<Task, 'due' | 'time' | 'href'>> & { what: string }
+
+const say = (zh: string, en: string): Sentence => ({ zh, en })
+
+function untilStart({ startsAt }: Session, laterMinutes = 0) {
+  if (startsAt === null) return {}
+  const moment = Date.parse(startsAt) + laterMinutes * 60_000
+  return { due: dayOf(new Date(moment)), time: clockOf(moment) }
+}
+
+/** The caller's sessions in assessments that are not closed, in the order of time. */
+export async function listSeated(ctx: Context, office: Node): Promise<(Seated & { gave: boolean })[]> {
+  const open = (await listHeld(ctx, office)).filter(({ state }) => state !== 'CLOSED')
+  const rows = await ctx.query(sql<Session & Seat & { gave: boolean }>`
+    select s.*, e.account_id, e.name, e.chairs, e.recused_at, e.missed,
+      exists (select from assessments.score g where g.county = e.county and g.session_id = e.session_id and g.account_id = e.account_id) as gave
+    from assessments.seat e join assessments.session s on s.county = e.county and s.id = e.session_id
+    where e.county = ${office.county} and e.account_id = ${ctx.account.id} and e.recused_at is null and not ${isVoid}
+    order by s.starts_at, s.area_code, s.unit_name`)
+  return rows.flatMap((row) =>
+    open.filter(({ id }) => id === row.assessmentId).map((assessment) => ({ session: row, assessment, seat: row, gave: row.gave })),
+  )
+}
+
+async function ofExpert(ctx: Context, seated: Seated & { gave: boolean }): Promise<Said | undefined> {
+  const { session, seat, gave } = seated
+  const unit = session.unitName
+  if (seat.missed || session.state === 'SETTLED') return undefined
+  if (session.state === 'WAITING' || isLive(session))
+    return {
+      what: 'hold',
+      title: say(`考核${unit}`, `Assess ${unit}`),
+      note: isLive(session)
+        ? say('考核会已经开始。', 'The session has begun.')
+        : say('议程、记录和评分表都在里面。', 'Agenda, records and your pad are inside.'),
+      act: say('进入考核会', 'Enter'),
+      // Once it has begun nobody is late by its start.
+      ...untilStart(session, isLive(session) ? (session.minutes ?? 0) : 0),
+    }
+  if (!gave)
+    return {
+      what: 'give',
+      title: say(`给${unit}评分`, `Give your marks for ${unit}`),
+      note: say('大家都交齐之前，谁也看不到您的评分。', 'Nobody sees them before all have given theirs.'),
+      act: say('去评分', 'Give marks'),
+    }
+  if (session.state !== 'CALIBRATING') return undefined
+  const panel = await panelOf(ctx, seated)
+  if (panel.some(({ accountId, owes }) => owes && accountId === seat.accountId))
+    return {
+      what: 'explain',
+      title: say(`说明给${unit}评分的理由`, `Give a reason for a mark of ${unit}`),
+      note: say('有一项与其他专家相差较大：可以坚持，也可以调整。', 'It lies far from the others: keep it or change it.'),
+      act: say('去合议', 'Calibrate'),
+    }
+  if (!settles(seat, panel) || panel.some(({ owes }) => owes)) return undefined
+  return {
+    what: 'settle',
+    title: say(`确定${unit}的评分`, `Settle the marks of ${unit}`),
+    note: say('评分已交齐，该说明的都已说明。', 'All have given their marks and their reasons.'),
+    act: say('去确定', 'Settle'),
+  }
+}
+
+/** A panel ends, marks and settles on its day. Until that is over the office hears only of marks without which it could go on. */
+async function ofOffice(ctx: Context, sitting: Sitting): Promise<Said | undefined> {
+  const { session, assessment } = sitting
+  const [unit, act] = [session.unitName, say('去看看', 'Look')]
+  const isOverdue = session.startsAt !== null && dayOf(new Date(session.startsAt)) < dayOf(ctx.now)
+  if (isLive(session)) {
+    const title = say(`${unit}的考核会还没有结束`, `The session of ${unit} was not ended`)
+    const note = say(
+      '请联系专家组。组长不在的，别的专家可以代为主持。',
+      'Speak to its panel. If the chair is away, another expert takes the lead.',
+    )
+    return isOverdue ? { what: 'await', title, note, act } : undefined
+  }
+  const panel = await panelOf(ctx, sitting)
+  const owing = panel.filter(({ owes }) => owes)
+  const settling =
+    isOverdue && session.state === 'CALIBRATING' ? panel.filter((seat) => seat.standing === 'GIVEN' && settles(seat, panel)) : []
+  const awaited = (owing.length > 0 ? owing : settling).map(({ name }) => name)
+  const areEnough = panel.filter(({ standing }) => standing === 'GIVEN').length >= leastScores(whenOf(assessment))
+  if (awaited.length === 0 || !(areEnough || isOverdue)) return undefined
+  const { zh, en } = fewNames(awaited)
+  const said = { what: 'await', title: say(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), act }
+  if (areEnough)
+    return { ...said, note: say('联系不上的，可以写明原因不再等待。', 'If they cannot be reached, go on without them, with a reason.') }
+  const note = say('联系不上的，登记为不参加，由别人递补。', 'If they cannot be reached, note that they leave: another is drawn.')
+  return { ...said, note, href: `/console/panels?assessment=${assessment.id}` }
+}
+
+async function ofUnit(ctx: Context, session: Session): Promise<Said> {
+  const { title } = await assessmentOf(ctx, session)
+  return {
+    what: 'join',
+    title: say(`${title}：考核会开始了`, `${title}: your session has begun`),
+    note: say('按一下就进入视频，不用准备材料。', 'One tap joins the video. There is nothing to prepare.'),
+    act: say('进入视频', 'Join'),
+    // The unit joins when the reading is over.
+    ...untilStart(session, session.readingMinutes),
+  }
+}
+
+export async function sessionTasks(ctx: Context): Promise<Task[]> {
+  const { post } = ctx.caller
+  if (post === null) return []
+  const { node, role } = post
+  const tasks: Task[] = []
+  const add = ({ id }: Session, href: string, said: Said | undefined) => {
+    if (said === undefined) return
+    const { what, ...rest } = said
+    tasks.push({ key: `session:${id}:${what}`, kind: `assessments.${what}`, href, postId: post.id, since: null, due: null, ...rest })
+  }
+  if (holds(role, 'score:assessment', true)) {
+    const all = await listSeated(ctx, node)
+    // Of those that have not begun: any whose time is over, and the next from its day on.
+    const due = all.filter(
+      ({ session: { state, startsAt } }) => state === 'WAITING' && startsAt !== null && dayOf(new Date(startsAt)) <= dayOf(ctx.now),
+    )
+    const next = due.findIndex(({ session }) => Date.parse(session.startsAt ?? '') + (session.minutes ?? 0) * 60_000 > ctx.now.getTime())
+    const shown = next < 0 ? due : due.slice(0, next + 1)
+    for (const seated of all.filter((each) => each.session.state !== 'WAITING' || shown.includes(each)))
+      add(seated.session, `/sessions/${seated.session.id}`, await ofExpert(ctx, seated))
+  }
+  if (holds(role, 'answer:assessment', true)) {
+    const own = await ctx.query(
+      sql<Session>`select * from assessments.session where unit_id = ${node.id} and state in ('HOLDING', 'INTERRUPTED')`,
+    )
+    for (const session of own) add(session, `/assessed/${session.id}?join=yes`, await ofUnit(ctx, session))
+  }
+  if (holds(role, 'run:assessment', true))
+    for (const assessment of (await listHeld(ctx, node)).filter(({ state }) => state === 'BEGUN'))
+      for (const session of (await sessionsOf(ctx, assessment)).filter(({ state }) => state !== 'WAITING' && state !== 'SETTLED'))
+        add(session, `/console/scores?assessment=${assessment.id}&session=${session.id}`, await ofOffice(ctx, { session, assessment }))
+  return tasks
+}

@@ -1,0 +1,58 @@
+import { appraisalStates } from '#contract/appraisal/appraisals'
+import { assessmentStates, bands, sessionStates } from '#contract/appraisal/assessments'
+import { appealStates, mendingStates } from '#contract/appraisal/results'
+import { sessionSteps } from '#contract/appraisal/sessions'
+import { conflictGrounds, expertStates } from '#contract/appraisal/panels'
+import type { Placement } from '#platform'
+
+const byCounty = { placement: 'distributed', by: 'county' } as const
+
+export const tables: Placement[] = [
+  { table: 'assessments.assessment', ...byCounty, values: { state: assessmentStates }, open: 'no persons; read by the units below' },
+  { table: 'assessments.session', ...byCounty, values: { state: sessionStates } },
+  { table: 'assessments.expert', ...byCounty, values: { state: expertStates } },
+  { table: 'assessments.conflict', ...byCounty, values: { ground: conflictGrounds } },
+  { table: 'assessments.draw', ...byCounty, open: 'published to all who take part; experts stand in it by their ids alone' },
+  { table: 'assessments.vacancy', ...byCounty },
+  { table: 'assessments.plan', ...byCounty, open: 'no persons' },
+  { table: 'assessments.edition', ...byCounty },
+  { table: 'assessments.comment', ...byCounty },
+  { table: 'assessments.seat', ...byCounty },
+  { table: 'assessments.score', ...byCounty },
+  { table: 'assessments.step', ...byCounty, values: { kind: sessionSteps } },
+  { table: 'assessments.opening', ...byCounty },
+  { table: 'assessments.pad', ...byCounty },
+  { table: 'assessments.note', ...byCounty },
+  { table: 'assessments.appraisal', ...byCounty, values: { state: appraisalStates }, open: 'no persons' },
+  { table: 'assessments.secretary', ...byCounty, values: { band: bands } },
+  { table: 'assessments.voter', ...byCounty },
+  { table: 'assessments.finding', ...byCounty },
+  { table: 'assessments.result', ...byCounty },
+  { table: 'assessments.acceptance', ...byCounty },
+  { table: 'assessments.appeal', ...byCounty, values: { state: appealStates } },
+  { table: 'assessments.mending', ...byCounty, values: { state: mendingStates } },
+]
+
+/** Those with a path, which follows an organisation that moves. */
+export const withPath = [
+  'assessments.assessment',
+  'assessments.session',
+  'assessments.edition',
+  'assessments.comment',
+  'assessments.seat',
+  'assessments.score',
+  'assessments.step',
+  'assessments.pad',
+  'assessments.note',
+  'assessments.secretary',
+  'assessments.voter',
+  'assessments.expert',
+  'assessments.conflict',
+  'assessments.vacancy',
+  'assessments.finding',
+  'assessments.result',
+  'assessments.acceptance',
+  'assessments.appeal',
+  'assessments.mending',
+  'assessments.opening',
+]

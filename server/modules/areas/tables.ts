@@ -1,4 +1,0 @@
-import { areaLevels } from '#contract/areas'
-import type { Placement } from '#platform'
-
-export const tables: Placement[] = [{ table: 'areas.area', placement: 'reference', values: { level: areaLevels }, open: 'no persons' }]

@@ -1,0 +1,386 @@
+/** Given the agencies of the province: one subsidy from the form to the payment, and everything that can go wrong on the way. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { listWhoLooked } from '#contract/portal/identity'
+import { listNotifications } from '#contract/portal/notifications'
+import { putCharge } from '#contract/directory/agencies'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { agencyId } from '#modules/directory/agencies'
+import { sql } from '#platform'
+import { checkCharacter, dayOf } from '#rules'
+import { fillOffices } from '../../../test/offices.ts'
+import { doWhole } from '../../../test/passTime.ts'
+
+const [county, town, village] = ['532530000000', '532530102000', '532530102201']
+let place: OpenTestHouse
+let resident: Person
+let people: Record<'civil' | 'federation' | 'finance' | 'government' | 'head' | 'town' | 'chief', Person>
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  const at = async (role: 'CASE_OFFICER' | 'AGENCY_HEAD', area: string, matter: string | undefined, name: string) => {
+    const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, agencyId(area, matter)))
+    if (node === undefined) throw new Error(`no agency ${matter ?? ''}`)
+    return place.signIn(role, node, { name })
+  }
+  people = {
+    town: await at('CASE_OFFICER', town, undefined, '罗窗口'),
+    chief: await at('AGENCY_HEAD', town, undefined, '镇主任'),
+    civil: await at('CASE_OFFICER', county, 'CIVIL_AFFAIRS', '杨民政'),
+    federation: await at('CASE_OFFICER', county, 'DISABILITY', '普残联'),
+    head: await at('AGENCY_HEAD', county, 'CIVIL_AFFAIRS', '马局长'),
+    finance: await at('CASE_OFFICER', county, 'FINANCE', '白财政'),
+    government: await at('AGENCY_HEAD', county, undefined, '段县长'),
+  }
+  resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+})
+afterAll(() => place.close())
+
+const offices = {
+  town: agencyId(town),
+  chief: agencyId(town),
+  civil: agencyId(county, 'CIVIL_AFFAIRS'),
+  federation: agencyId(county, 'DISABILITY'),
+  head: agencyId(county, 'CIVIL_AFFAIRS'),
+  finance: agencyId(county, 'FINANCE'),
+  government: agencyId(county),
+}
+type Who = keyof typeof offices
+
+let made = 0
+/** A number with the right check character, of a person nobody can be. */
+function identityNumber(): string {
+  made += 1
+  const digits = `53000019000102${String(made).padStart(3, '0')}`
+  return `${digits}${checkCharacter(digits)}`
+}
+const personCalled = (name: string) => ({ name, identityNumber: identityNumber(), phone: '19800000001' })
+const opening = (name = '李阿香', more: object = {}) => ({
+  procedure: 'disability-subsidy',
+  version: 1,
+  areaCode: village,
+  answers: { person: personCalled(name), kinds: ['LIVING', 'CARE'], grade: '1', lowIncome: true, account: '6230000000001234', ...more },
+})
+const apply = async (body = opening()) => resident.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })
+const acting = (who: Who, caseId: string, step: string, answers: object) => ({
+  params: { organisationId: offices[who], caseId, entryId: randomUUID() },
+  body: { step, answers: answers as Record<string, unknown>, seen: 99 },
+})
+const takes = (who: Who, caseId: string, step: string, answers = {}) =>
+  people[who].call(contract.takeStep, acting(who, caseId, step, answers))
+const refused = (who: Who, caseId: string, step: string, answers = {}) =>
+  people[who].refusal(contract.takeStep, acting(who, caseId, step, answers))
+const waiting = async (who: Who) =>
+  (await people[who].call(contract.listCases, { params: { organisationId: offices[who] } })).items.map(({ id }) => id)
+
+describe('a subsidy', () => {
+  test('goes from the form to the payment through five offices, each of which finds it waiting', async () => {
+    const { id, number, waitsFor } = await apply()
+    expect(number).toMatch(/^532530\d{11}$/)
+    expect(waitsFor).toMatchObject([{ name: { zh: '金水河镇便民服务中心' }, yours: false }])
+    const way: [Who, string, object?][] = [
+      ['town', 'accept'],
+      ['town', 'plan', { visitOn: dayOf(new Date()) }],
+      ['town', 'visit', { found: '情况属实', fits: true }],
+      ['federation', 'opine'],
+      ['civil', 'opine', { view: '同意' }],
+      ['head', 'grant', { monthly: 10000 }],
+      ['finance', 'pay'],
+    ]
+    for (const [who, step, answers] of way) {
+      expect(await waiting(who), `${who} is to ${step}`).toContain(id)
+      await takes(who, id, step, answers)
+    }
+    expect(await waiting('finance')).not.toContain(id)
+    const own = await resident.call(contract.getMyCase, { params: { caseId: id } })
+    expect(own).toMatchObject({ end: 'done', stateWords: { zh: '已发放' }, waitsFor: [], clocks: [] })
+    expect(own.entries.map(({ step }) => step)).toEqual(['open', 'accept', 'plan', 'visit', 'opine', 'opine', 'grant', 'pay'])
+    await place.catchUp()
+  })
+
+  test('shows numbers by their ends until somebody says why, and all of it to whoever applied', async () => {
+    const { id } = await apply()
+    const seen = await people.town.call(contract.getCase, { params: { organisationId: offices.town, caseId: id } })
+    expect(seen.entries[0]?.answers).toMatchObject({
+      account: '****1234',
+      person: { identityNumber: expect.stringMatching(/^530000\*{8}/) as string },
+    })
+    const params = { organisationId: offices.town, caseId: id }
+    expect(await people.town.refusal(contract.revealCase, { params })).toMatchObject({ code: 'PURPOSE_NEEDED' })
+    expect((await people.town.call(contract.revealCase, { params, purpose: '核对账号' })).answers).toMatchObject({
+      account: '6230000000001234',
+    })
+    const own = await resident.call(contract.getMyCase, { params: { caseId: id } })
+    expect(own.entries[0]?.answers).toMatchObject({ account: '6230000000001234' })
+    expect(
+      (await people.finance.refusal(contract.getCase, { params: { organisationId: offices.finance, caseId: id } })).status,
+      'not their turn yet',
+    ).toBe(404)
+  })
+
+  test('sent twice is one, and another one under its id is refused', async () => {
+    const [params, body] = [{ caseId: randomUUID() }, opening()]
+    const first = await resident.call(contract.openMyCase, { params, body })
+    expect(await resident.call(contract.openMyCase, { params, body })).toEqual(first)
+    expect(await people.town.refusal(contract.openMyCase, { params, body })).toMatchObject({ code: 'ID_TAKEN' })
+    const entryId = randomUUID()
+    const act = { params: { organisationId: offices.town, caseId: first.id, entryId }, body: { step: 'accept', answers: {}, seen: 1 } }
+    await people.town.call(contract.takeStep, act)
+    expect((await people.town.call(contract.takeStep, act)).entries).toHaveLength(2)
+    expect(await refused('town', first.id, 'accept')).toMatchObject({
+      code: 'WRONG_STATE',
+      detail: expect.stringContaining('不能办这一步') as string,
+    })
+  })
+
+  test('asks once for what is missing, and a wrong answer names its question', async () => {
+    const { id, number } = await apply()
+    expect(await refused('town', id, 'return')).toMatchObject({ fields: [{ path: 'body.answers.what' }] })
+    await takes('town', id, 'return', { what: '请补残疾人证号' })
+    const mine = await resident.call(contract.getMyCase, { params: { caseId: id } })
+    expect(mine).toMatchObject({
+      waitsFor: [{ name: { zh: '您' }, yours: true }],
+      steps: [{ step: 'correct' }, { step: 'withdraw', quiet: true }],
+    })
+    await place.catchUp()
+    // Was: one's own opening, told in the same moment, made the request for what is missing no news.
+    expect((await resident.call(listNotifications)).items.map(({ title }) => title.zh)).toContain(
+      `残疾人两项补贴（尾号${number.slice(-4)}）：待补正`,
+    )
+    const step = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'correct', answers: opening().answers, seen: 2 } }
+    const wrong = { ...step, body: { ...step.body, answers: { ...step.body.answers, grade: '4' } } }
+    expect(await resident.refusal(contract.moveMyCase, wrong)).toMatchObject({ fields: [{ path: 'body.answers.grade' }] })
+    await resident.call(contract.moveMyCase, step)
+    expect(await refused('town', id, 'return', { what: '还缺' })).toMatchObject({ detail: expect.stringContaining('最多1次') as string })
+  })
+
+  test('is not granted by whoever judged it, nor when one department objects and the visit found otherwise', async () => {
+    const { id } = await apply()
+    await takes('town', id, 'accept')
+    await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
+    await takes('town', id, 'visit', { found: '情况属实', fits: true })
+    await takes('head', id, 'opine')
+    expect(await refused('head', id, 'opine')).toMatchObject({ code: 'WRONG_STATE' })
+    await takes('federation', id, 'object', { reason: '残疾等级已变更' })
+    expect([...(await waiting('head')), ...(await waiting('civil'))], 'who judged it, and who does not decide').not.toContain(id)
+    expect(await waiting('government'), 'nobody else heads the office').toContain(id)
+    expect(await refused('head', id, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
+    await takes('government', id, 'refuse', { reason: '残疾等级已变更' })
+  })
+})
+
+const keepTime = async () => {
+  await doWhole(place.house, 'cases.keepTime')
+}
+
+/** What strangers found when they attacked it; each was so. */
+describe('nobody', () => {
+  const toJoint = async (body = opening()) => {
+    const { id } = await apply(body)
+    await takes('town', id, 'accept')
+    await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
+    await takes('town', id, 'visit', { found: '情况属实', fits: true })
+    return id
+  }
+
+  test('decides what they judged, nor their own case', async () => {
+    const id = await toJoint()
+    await takes('head', id, 'object', { reason: '不符合' })
+    expect(await refused('head', id, 'refuse', { reason: '不符合' })).toMatchObject({ code: 'SAME_PERSON' })
+    // A blank or a dot makes nobody somebody else.
+    const own = await toJoint(opening('马 局长.'))
+    await takes('civil', own, 'opine')
+    // Departments judge side by side: the second has not seen the first.
+    const beside = acting('federation', own, 'opine', {})
+    await people.federation.call(contract.takeStep, { ...beside, body: { ...beside.body, seen: 4 } })
+    expect(await refused('head', own, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
+  })
+
+  test('acts for an office below, and what is for a head stays so one level up', async () => {
+    const id = await toJoint()
+    const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, agencyId(county)))
+    const clerk = await place.signIn('CASE_OFFICER', node ?? place.node('省委'), { name: '李科员' })
+    expect(await clerk.refusal(contract.takeStep, acting('civil', id, 'opine', {}))).toMatchObject({ status: 403 })
+    await takes('civil', id, 'opine')
+    await takes('federation', id, 'opine')
+    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
+    await keepTime()
+    expect(await clerk.refusal(contract.takeStep, acting('government', id, 'grant', { monthly: 10000 }))).toMatchObject({
+      code: 'WRONG_STATE',
+    })
+    expect(await waiting('government')).toContain(id)
+    await takes('government', id, 'grant', { monthly: 10000 })
+  })
+
+  test('accepts what they have not seen', async () => {
+    const { id } = await apply()
+    await takes('town', id, 'return', { what: '账号' })
+    const corrected = opening('李老根').answers
+    await resident.call(contract.moveMyCase, {
+      params: { caseId: id, entryId: randomUUID() },
+      body: { step: 'correct', answers: corrected, seen: 2 },
+    })
+    const act = acting('town', id, 'accept', {})
+    expect(await people.town.refusal(contract.takeStep, { ...act, body: { ...act.body, seen: 1 } })).toMatchObject({
+      code: 'STALE_VERSION',
+    })
+    const { items } = await people.town.call(contract.listCases, { params: { organisationId: offices.town }, query: { q: '李老根' } })
+    expect(items.map((row) => row.id)).toContain(id)
+  })
+
+  test('makes a case unreadable by answers of another shape', async () => {
+    const { answers } = opening()
+    for (const [key, value] of [
+      ['kinds', 5],
+      ['kinds', null],
+      ['person', { ...answers.person, phone: 19800000001 }],
+      ['person', { ...answers.person, identityNumber: null }],
+      ['person', { ...answers.person, more: 'x' }],
+    ] as const) {
+      const body = { ...opening(), answers: { ...answers, [key]: value } }
+      expect(await resident.refusal(contract.openMyCase, { params: { caseId: randomUUID() }, body })).toMatchObject({
+        code: 'INVALID',
+        status: 400,
+      })
+      expect(
+        (await people.town.refusal(contract.openCase, { params: { organisationId: offices.town, caseId: randomUUID() }, body })).status,
+      ).toBe(400)
+    }
+  })
+
+  test('looks at somebody without their knowing', async () => {
+    const { id } = await apply()
+    await people.town.call(contract.revealCase, { params: { organisationId: offices.town, caseId: id }, purpose: '核对账号' })
+    expect((await resident.call(listWhoLooked)).items).toContainEqual(expect.objectContaining({ actorName: '罗窗口', purpose: '核对账号' }))
+  })
+})
+
+test('when another office answers for a matter, what waited goes there', async () => {
+  const { id } = await apply()
+  await takes('town', id, 'accept')
+  await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
+  await takes('town', id, 'visit', { found: '情况属实', fits: true })
+  expect(await waiting('federation')).toContain(id)
+  const charge = (matter: string) => ({
+    params: { agencyId: agencyId(county), matter: 'DISABILITY' as const },
+    body: { answeredBy: agencyId(county, matter) },
+  })
+  await people.government.call(putCharge, charge('FINANCE'))
+  await place.catchUp()
+  await keepTime()
+  expect(await waiting('federation')).not.toContain(id)
+  expect(await waiting('finance')).toContain(id)
+  await people.government.call(putCharge, charge('DISABILITY'))
+  await place.catchUp()
+  await keepTime()
+})
+
+describe('time', () => {
+  test('accepts by silence, and hands up what nobody does', async () => {
+    const { id } = await apply()
+    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
+    await keepTime()
+    const accepted = await resident.call(contract.getMyCase, { params: { caseId: id } })
+    expect(accepted).toMatchObject({ state: 'ACCEPTED', entries: [{}, { by: { zh: '系统自动办理' } }] })
+    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
+    await keepTime()
+    expect(await waiting('government'), 'one level above').toContain(id)
+    await takes('government', id, 'plan', { visitOn: dayOf(new Date()) })
+    expect(await waiting('town')).toContain(id)
+  })
+})
+
+test('a card for the old is answered at once, and somebody younger reaches the counter', async () => {
+  const card = { procedure: 'senior-card', version: 1, areaCode: village, answers: { person: personCalled('李阿香') } }
+  expect(await apply(card as never)).toMatchObject({ end: 'done', stateWords: { zh: '已发证' } })
+  const digits = '53000020200102001'
+  const young = { ...card, answers: { person: { name: '李小宝', identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' } } }
+  expect(await apply(young as never)).toMatchObject({ state: 'WINDOW', waitsFor: [{ name: { zh: '金水河镇便民服务中心' } }] })
+})
+
+test('somebody without a telephone is served at the counter, and follows the case by number and secret', async () => {
+  const caseId = randomUUID()
+  const secret = 'K7P29QXM4T'
+  const params = { organisationId: offices.town, caseId }
+  const { number } = await people.town.call(contract.openCase, { params, body: { ...opening('盘阿婆'), secret } })
+  const by = (code: string) => place.stranger.ask(contract.followCase, { params: { number }, secret: code })
+  expect((await by(secret)).body).toMatchObject({ id: caseId, entries: [{ by: { zh: '金水河镇便民服务中心代办' } }] })
+  const [wrong, nowhere] = [
+    await by('K7P29QXM4U'),
+    await place.stranger.ask(contract.followCase, { params: { number: '53253026120000000' }, secret }),
+  ]
+  expect(wrong.status).toBe(404)
+  expect(nowhere.body).toEqual(wrong.body)
+  expect((await place.stranger.refusal(contract.followCase, { params: { number } })).code).toBe('SECRET_NEEDED')
+  const step = { params: { number, entryId: randomUUID() }, body: { step: 'withdraw', answers: {}, seen: 1 }, secret }
+  expect((await place.stranger.ask(contract.takeFollowedStep, step)).body).toMatchObject({ end: 'withdrawn' })
+  const search = async (q: string) =>
+    (await people.town.call(contract.listCases, { params: { organisationId: offices.town }, query: { q } })).items.map(({ id }) => id)
+  expect(await search(number)).toEqual([caseId])
+  expect(await search('盘阿')).toEqual([caseId])
+  expect(await search('19800000001')).toContain(caseId)
+})
+
+test('many are accepted together, and each that may not says why', async () => {
+  const ids = [(await apply()).id, (await apply()).id, (await apply()).id]
+  await takes('town', ids[1] ?? '', 'accept')
+  const body = { step: 'accept', answers: {}, cases: ids.map((caseId) => ({ caseId, seen: 1 })) }
+  const { items } = await people.town.call(contract.takeSteps, { params: { organisationId: offices.town, batchId: randomUUID() }, body })
+  expect(items.map(({ done }) => done)).toEqual([true, false, true])
+  expect(items[1]?.why?.zh).toContain('不能办这一步')
+})
+
+test('erased, a case gives back neither answer, name nor number, with all keys', async () => {
+  const body = opening('熊消失', { account: '6230000000009999' })
+  const params = { organisationId: offices.town, caseId: randomUUID() }
+  const { number } = await people.town.call(contract.openCase, { params, body })
+  const erase = { params, purpose: '本人要求删除' }
+  expect((await people.chief.refusal(contract.eraseCase, erase)).code).toBe('WRONG_STATE')
+  await people.town.call(contract.takeStep, {
+    params: { ...params, entryId: randomUUID() },
+    body: { step: 'withdraw', answers: {}, seen: 99 },
+  })
+  /** Everything that stands in the live database, sealed columns opened where a key is left. */
+  const everything = () =>
+    place.inside(async (ctx) => {
+      const tables = await ctx.query(sql<{ name: string }>`
+        select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname not in ('pg_catalog', 'information_schema', 'graphile_worker', 'migration')`)
+      const { secrets } = place.house.services
+      const { person } = body.answers as { person: { name: string; identityNumber: string } }
+      const traces = [
+        person.name,
+        person.identityNumber,
+        secrets.lookup('identity', person.identityNumber).toString('hex'),
+        '6230000000009999',
+      ]
+      const found: string[] = []
+      for (const { name } of tables) {
+        const [{ text }] = (await ctx.query(
+          sql<{ text: string | null }>`select string_agg(t::text, ' ') as text from ${sql.raw(name)} t`,
+        )) as [{ text: string | null }]
+        const opened = [...(text ?? '').matchAll(/\\\\x([0-9a-f]{60,})/g)].map(([, hex = '']) => {
+          try {
+            return secrets.open(Buffer.from(hex, 'hex'))
+          } catch {
+            return ''
+          }
+        })
+        for (const trace of traces) if (`${text ?? ''} ${opened.join(' ')}`.includes(trace)) found.push(`${name}: ${trace}`)
+      }
+      return found
+    })
+  expect((await everything()).length).toBeGreaterThan(2)
+  expect((await people.chief.call(contract.getCase, { params })).personal).toBe('here')
+  const { gone } = await people.chief.call(contract.eraseCase, erase)
+  expect(gone > new Date().toISOString().slice(0, 10)).toBe(true)
+  expect(await everything()).toEqual([])
+  // What happened on which day is still there, and may be looked at.
+  const left = await people.chief.call(contract.getCase, { params })
+  expect([left.personal, left.number, left.entries.map(({ step }) => step)]).toEqual(['erased', number, ['open', 'withdraw']])
+  expect((await people.chief.refusal(contract.eraseCase, { params, purpose: '再来一次' })).code).toBe('WRONG_STATE')
+})

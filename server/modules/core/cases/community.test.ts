@@ -1,0 +1,314 @@
+/** Given a community, a unit that reports to it and the county's departments: whistles, a project, a topic, and what members do of their own accord. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { listNotifications } from '#contract/portal/notifications'
+import { putEntry } from '#contract/directory/registers'
+import { getShown, listChoices, listShown } from '#contract/core/publicCases'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { catchUp, setClock } from '#platform'
+import { nextWorkingDay } from '#procedures'
+import { addDays, dayOf } from '#rules'
+import { chosen, type Desk, deskAt, deskOf, fillOffices, paperOf } from '../../../test/offices.ts'
+import { doWhole } from '../../../test/passTime.ts'
+import { smallTree } from '../../../test/tree.ts'
+
+const county = '532530'
+const inDays = (n: number) => addDays(dayOf(new Date()), n)
+let place: OpenTestHouse
+let community: Desk, town: Desk, estate: Desk, housing: Desk
+let member: Person
+
+async function signIn(): Promise<void> {
+  const at = async (name: string) =>
+    deskOf(await place.signIn(name.endsWith('党委') ? 'COMMITTEE_ADMIN' : 'BRANCH_SECRETARY', name), place.node(name).id)
+  ;[community, town, estate] = [await at('社区党委'), await at('镇党委'), await at('物业党支部')]
+  housing = await deskAt(place, '赵住建', `${county}000000`, 'HOUSING')
+}
+
+beforeAll(async () => {
+  place = await openTestHouse([
+    ...smallTree,
+    { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '甲县委', county, areaCode: '532530102000' },
+    { name: '社区党委', kind: 'GRASSROOTS_COMMITTEE', above: '镇党委', county, areaCode: '532530102201' },
+    { name: '物业党支部', kind: 'BRANCH', above: '社区党委', county, areaCode: '532530102201' },
+  ])
+  await fillOffices(place)
+  await signIn()
+  const [memberId = ''] = await place.addMembers('物业党支部', 1)
+  member = await place.signIn('MEMBER', '物业党支部', { memberId })
+})
+afterAll(() => place.close())
+
+const named = ({ organisationId }: Desk) => chosen(place, organisationId)
+const read = (caseId: string) => community.person.call(contract.getCase, { params: { organisationId: community.organisationId, caseId } })
+const shown = (caseId: string) => place.stranger.call(getShown, { params: { caseId } })
+const choices = async (by: Person, code: string, field: string, query = {}) =>
+  (await by.call(listChoices, { params: { code, field }, query })).items
+const blow = async (kind: string, by = community) =>
+  by.open('whistle', { what: '污水外溢', kind, unit: await named(housing), second: await named(estate) })
+const today = async ({ person }: Desk) => (await person.call(listMyTasks)).items
+const stands = (...desks: Desk[]) => Promise.all(desks.map(async (desk) => (await desk.waiting()).join()))
+const own = (procedure: string, answers: Record<string, unknown>) =>
+  member.call(contract.openMyCase, { params: { caseId: randomUUID() }, body: { procedure, version: 1, answers } })
+
+/** A resident has their say and is answered. @returns what everybody can then read beside the case */
+async function say(caseId: string, view: string, hurts = false) {
+  const { name, organisationId, leads } = await shown(caseId)
+  const { id } = await own(leads[0]?.procedure ?? '', { about: { entryId: caseId, name, organisationId }, view })
+  expect((await community.waiting()).join()).toContain('的意见：待答复')
+  await community.take(id, 'answer', { answer: '记下了', hurts })
+  return (await place.stranger.call(listShown, { query: { about: caseId } })).items.map(({ said }) => said['view'])
+}
+
+test('a unit can be called once the community has agreed, and only communities and townships call', async () => {
+  expect(await choices(estate.person, 'co-building', 'community')).toMatchObject([{ name: '社区党委' }])
+  const id = await estate.open('co-building', {
+    contact: '物业 鲁永康',
+    community: await named(community),
+    terms: '出水电工',
+    until: inDays(20),
+  })
+  await expect(blow('HARD')).rejects.toThrow('不在列表里')
+  expect(await community.waiting()).toEqual(['单位报到：待社区同意'])
+  await community.take(id, 'agree')
+  for (const { person } of [community, town])
+    expect((await choices(person, 'whistle', 'unit'))[0]).toMatchObject({ name: '物业党支部', reason: { zh: '共建单位' } })
+  for (const other of [estate, housing]) await expect(blow('HARD', other)).rejects.toThrow('乡镇党组织发起')
+})
+
+test('a unit has one agreement with a community at a time', async () => {
+  const agreement = { contact: '找办公室', community: await named(community), terms: '修路灯', until: inDays(20) }
+  await expect(estate.open('co-building', agreement)).rejects.toThrow(/已经有一件.*共建中/)
+  const id = await town.open('co-building', agreement)
+  await expect(town.open('co-building', agreement)).rejects.toThrow('待社区同意')
+  await community.take(id, 'refuse', { reason: '写得太笼统' })
+  await community.take(await town.open('co-building', agreement), 'refuse', { reason: '还是笼统' })
+})
+
+test('each kind of whistle has its own clocks', async () => {
+  const [urgent, hard] = [await blow('EMERGENCY'), await blow('HARD')]
+  expect(await housing.refused(urgent, 'refuse', { reason: '不归我们' })).toContain('不能')
+  for (const [step, minutes, days] of [
+    ['acknowledge', 10, 1],
+    ['arrive', 30, 3],
+  ] as const) {
+    const { entries, waitsFor } = await read(urgent)
+    const left = Date.parse(`${waitsFor[0]?.due}T${waitsFor[0]?.time}+08:00`) - Date.parse(entries[0]?.at ?? '')
+    expect(Math.ceil(left / 60_000), 'from the call').toBe(minutes)
+    const [turn] = (await read(hard)).waitsFor
+    expect(turn?.due).toBe(nextWorkingDay(turn?.since ?? '', county, days))
+    setClock(new Date(Date.now() + 3 * 60_000))
+    for (const id of [urgent, hard]) for (const unit of [housing, estate]) await unit.take(id, step)
+  }
+  for (const id of [urgent, hard]) await community.take(id, 'withdraw', { reason: '演练' })
+})
+
+test('each unit goes at its own pace, and one that is silent holds up nobody', async () => {
+  const id = await blow('EMERGENCY')
+  await housing.take(id, 'acknowledge')
+  expect(await stands(housing, estate)).toEqual(['吹哨报到：待到场', '吹哨报到：待应哨'])
+  await housing.take(id, 'arrive')
+  expect(await stands(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待应哨'])
+  expect(await estate.refused(id, 'arrive')).toContain('待应哨')
+  await housing.take(id, 'finish', { result: '疏通了' })
+  expect(await stands(housing, estate)).toEqual(['', '吹哨报到：待应哨'])
+  await community.take(id, 'release', { whom: await named(estate), reason: '已经通了，不用来了' })
+  expect([await stands(housing, estate), await community.waiting()]).toEqual([['', ''], ['吹哨报到：待评价']])
+  await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
+})
+
+test('whoever called keeps the whistle on 今天, and is told there, in the inbox and in the record who is late', async () => {
+  const id = await blow('EMERGENCY')
+  await estate.take(id, 'acknowledge')
+  expect(await today(community)).toMatchObject([{ title: { zh: '吹哨报到（跟进）：待应哨' }, due: null }])
+  const [asked] = await today(housing)
+  setClock(new Date(Date.now() + 11 * 60_000))
+  await doWhole(place.house, 'cases.keepMinutes')
+  await catchUp(place.house.jobsPool, place.house.projections)
+  const { due, time } = asked ?? {}
+  expect(await today(housing)).toMatchObject([{ due, time }])
+  expect(await today(community)).toMatchObject([
+    { due, time, note: { zh: expect.stringMatching(/还在等金平县住房和城乡建设局$/) as string } },
+  ])
+  const { items } = await community.person.call(listNotifications, { query: {} })
+  expect(items.filter(({ href }) => href?.includes(id))).toMatchObject([
+    {
+      title: { zh: expect.stringContaining('已超时') as string },
+      body: { zh: expect.stringMatching(/^还在等金平县住房和城乡建设局。/) as string },
+    },
+  ])
+  expect((await read(id)).waitsFor.map(({ late }) => late)).toEqual([true, false])
+  await community.take(id, 'withdraw', { reason: '演练' })
+  expect(await today(community)).toEqual([])
+})
+
+test('a button on 今天, which only opens the case, never reads like the answer', async () => {
+  const id = await community.open('whistle', { what: '污水外溢', kind: 'EMERGENCY', unit: await named(housing) })
+  for (const step of ['acknowledge', 'arrive', 'finish']) {
+    expect(await today(housing)).toMatchObject([{ act: { zh: '去办理' }, href: expect.stringMatching(/^\/cases/) as string }])
+    await housing.take(id, step, step === 'finish' ? { result: '疏通了' } : {})
+  }
+  await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
+})
+
+test('while the superior rules on one unit the others go on, and keep how far they have come', async () => {
+  const id = await blow('HARD')
+  await estate.take(id, 'refuse', { reason: '不在小区里' })
+  expect(await stands(housing, estate, town)).toEqual(['吹哨报到：待应哨', '', '吹哨报到：待上级裁定'])
+  expect(await estate.refused(id, 'acknowledge')).toContain('待上级裁定')
+  const params = { organisationId: housing.organisationId, caseId: id, entryId: randomUUID() }
+  // The lead has not seen the refusal.
+  await housing.person.call(contract.takeStep, { params, body: { step: 'acknowledge', answers: {}, seen: 1 } })
+  await housing.take(id, 'arrive')
+  expect(await stands(housing, estate, town)).toEqual(['吹哨报到：正在办', '', '吹哨报到：待上级裁定'])
+  const ruling = { ruling: '都去', unit: await named(housing), second: await named(estate) }
+  await town.take(id, 'rule', ruling)
+  expect(await stands(housing, estate, town)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场', ''])
+  await community.take(id, 'appeal', { reason: '物业还是不来' })
+  await housing.take(id, 'finish', { result: '疏通了' })
+  expect(await stands(housing, estate, town)).toEqual(['', '吹哨报到：待到场', '吹哨报到：待上级裁定'])
+  await town.take(id, 'rule', { ruling: '物业不用去了', unit: ruling.unit })
+  expect(await stands(housing, estate, town, community)).toEqual(['', '', '', '吹哨报到：待评价'])
+  await community.take(id, 'rate', { solved: 'YES', remark: '通了' })
+})
+
+test('a helper that the ruling makes the lead takes along how far it has come, and nothing of the other', async () => {
+  const id = await blow('HARD')
+  for (const step of ['acknowledge', 'arrive']) await housing.take(id, step)
+  await estate.take(id, 'refuse', { reason: '不在小区里' })
+  await town.take(id, 'rule', { ruling: '物业牵头', unit: await named(estate), second: await named(housing) })
+  expect(await stands(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场'])
+  await estate.take(id, 'arrive')
+  await community.take(id, 'withdraw', { reason: '演练' })
+})
+
+test('a refusal goes to the superior, whose ruling binds, and the caller rates the result', async () => {
+  const id = await blow('EVERYDAY')
+  expect(await housing.waiting()).toEqual(['吹哨报到：待应哨'])
+  await housing.take(id, 'refuse', { reason: '小区里的管子归物业' })
+  expect(await town.waiting()).toEqual(['吹哨报到：待上级裁定'])
+  const ruling = { ruling: '堵的是市政管', unit: await named(housing) }
+  expect(await community.refused(id, 'rule', ruling)).toContain('别的部门')
+  await town.take(id, 'rule', ruling)
+  expect([await housing.waiting(), await estate.waiting()]).toEqual([['吹哨报到：待到场'], []])
+  expect(await housing.refused(id, 'refuse', { reason: '还是不去' })).toContain('待到场')
+  await housing.take(id, 'arrive')
+  await housing.take(id, 'finish', { result: '疏通了' })
+  expect(await community.waiting()).toEqual(['吹哨报到：待评价'])
+  await community.take(id, 'rate', { solved: 'YES', remark: '不臭了' })
+  const { end, entries } = await read(id)
+  expect([end, entries[1]?.by.zh]).toEqual(['done', '金平县住房和城乡建设局 赵住建'])
+})
+
+/** In how many lists of this desk, or of the community seen from it, a kind stands. */
+async function listedFor({ person, organisationId: home }: Desk, procedure: string): Promise<number> {
+  const asked = [...new Set([home, community.organisationId])].flatMap((organisationId) =>
+    [{ view: 'all' }, { view: 'opened' }, { view: 'closed' }].map((query) =>
+      person.ask(contract.listCases, { params: { organisationId }, query: query as { view: 'all' } }),
+    ),
+  )
+  return (await Promise.all(asked)).filter(({ body }) => JSON.stringify(body).includes(procedure)).length
+}
+const listed = (procedure: string) => Promise.all([community, town, estate].map((desk) => listedFor(desk, procedure)))
+
+test('a member reports where they live, to that community alone, and leaves when they like', async () => {
+  const offer = { community: await named(community), kinds: ['CARE'], times: ['WEEKEND'], contact: '3栋201' }
+  const { id } = await own('neighbour', offer)
+  await expect(own('neighbour', offer)).rejects.toThrow('已经有一件')
+  expect(await community.waiting()).toEqual(['党员到社区报到：待社区联系'])
+  await community.take(id, 'welcome')
+  expect(await listed('neighbour')).toEqual([1, 0, 0])
+  await member.call(contract.moveMyCase, { params: { caseId: id, entryId: randomUUID() }, body: { step: 'leave', seen: 2, answers: {} } })
+  expect(await listed('neighbour')).toEqual([0, 0, 0])
+})
+
+test('volunteer hours that were confirmed give a certificate, and no organisation lists or counts them', async () => {
+  const service = { community: await named(community), what: '陪老人看病', hours: 2.5 }
+  await expect(own('volunteer-hours', { ...service, day: inDays(1) })).rejects.toThrow('INVALID')
+  const { id: caseId } = await own('volunteer-hours', { ...service, day: inDays(-1) })
+  expect(await community.waiting()).toEqual(['志愿服务记录：待社区确认'])
+  const said = (await read(caseId)).entries[0]?.answers ?? {}
+  for (const other of [estate, housing]) await expect(other.open('volunteer-hours', said)).rejects.toThrow('NOT_ALLOWED')
+  await community.take(caseId, 'confirm')
+  expect(await listed('volunteer-hours')).toEqual([0, 0, 0])
+  expect((await town.person.ask(contract.getCase, { params: { organisationId: community.organisationId, caseId } })).status).toBe(404)
+  const last = (await member.call(contract.getMyCase, { params: { caseId } })).entries.at(-1)
+  expect(last?.paper?.zh).toBe('志愿服务记录证明')
+  expect(await paperOf(place, member, caseId)).toMatch(/兹证明.*参加志愿服务，计.*小时/)
+})
+
+test('a topic is discussed, planned, done and reviewed in sight of the residents; insults are not shown', async () => {
+  const id = await community.open('topic', { what: '后巷总有垃圾', why: '三个月清了四次' })
+  await say(id, '都怪老王', true)
+  expect(await say(id, '桶太少')).toEqual(['桶太少'])
+  for (const [state, step, answers] of [
+    ['正在商量', 'sumUp', { views: '多数人说桶不够' }],
+    ['待定方案', 'plan', { plan: '加四个桶', dueOn: inDays(9) }],
+    ['正在办', 'finish', { result: '加了四个' }],
+    ['待回头看', 'review', { solved: 'YES', remark: '没有再堆' }],
+  ] as const) {
+    expect(await community.waiting()).toEqual([`社区议事：${state}`])
+    await community.take(id, step, answers)
+    expect(Object.values((await shown(id)).forms)).toContainEqual(answers)
+  }
+})
+
+test('topics and projects are found by their community or township, and not by another', async () => {
+  const found = async (area: string) => (await place.stranger.call(listShown, { query: { area } })).items.map(({ name }) => name)
+  const id = await town.open('topic', { what: '集市搬到哪里', why: '堵路' })
+  expect((await found('532530102201')).toSorted()).toEqual(['后巷总有垃圾', '集市搬到哪里'])
+  expect((await found('532530102000')).toSorted()).toEqual(['后巷总有垃圾', '集市搬到哪里'])
+  expect([await found('532530102202'), await found('532530103201')]).toEqual([['集市搬到哪里'], []])
+  await town.take(id, 'drop', { reason: '不搬了' })
+})
+
+test('今天 gives the year of a day that is in another', async () => {
+  const year = Number(inDays(0).slice(0, 4)) + 1
+  const id = await community.open('project', { what: '写春联', kind: 'CARE', day: `${year}-01-01`, time: 'WEEKEND' })
+  expect(await today(community)).toMatchObject([{ note: { zh: `写春联 · ${year}年1月1日`, en: `写春联 · 1 Jan ${year}` } }])
+  await community.take(id, 'drop', { reason: '还早' })
+})
+
+test('a need finds resources by kind, time and distance, and becomes a project on which residents are heard', async () => {
+  for (const [{ person, organisationId }, name, kind, time, until = null] of [
+    [estate, '保洁', 'CLEANING', 'WEEKEND'],
+    [town, '借来的梯车', 'REPAIR', 'WEEKEND', inDays(2)],
+    [estate, '白班电工', 'REPAIR', 'WORKDAY'],
+    [housing, '路灯队', 'REPAIR', 'WEEKEND'],
+    [town, '镇电工', 'REPAIR', 'WEEKEND'],
+    [estate, '值班电工', 'REPAIR', 'WEEKEND'],
+  ] as const)
+    await person.call(putEntry, {
+      params: { organisationId, register: 'resources', entryId: randomUUID() },
+      body: { answers: { name, kind, times: [time] }, until },
+    })
+  const caseId = await community.open('project', { what: '楼道灯不亮', kind: 'REPAIR', day: inDays(9), time: 'WEEKEND' })
+  const found = await choices(community.person, 'project', 'resource', { caseId })
+  expect(found.map(({ name, reason }) => `${name}：${reason?.zh}`)).toEqual([
+    '值班电工：类别对口，时间合适，本社区',
+    '镇电工：类别对口，时间合适，本乡镇',
+    '路灯队：类别对口，时间合适，本县市',
+    '白班电工：类别对口，时间不合，本社区',
+    '借来的梯车：类别对口，时间不合，本乡镇',
+    '保洁：类别不同，时间合适，本社区',
+  ])
+  const [near, , far] = found.map(({ entryId, name, organisationId }) => ({ resource: { entryId, name, organisationId } }))
+  await community.take(caseId, 'ask', near)
+  await estate.take(caseId, 'decline', { reason: '电工病了' })
+  await community.take(caseId, 'ask', far)
+  expect(await housing.waiting()).toEqual(['共建项目：待认领'])
+  await housing.take(caseId, 'claim', { plan: '换声控灯', dueOn: inDays(9), budget: 90_000 })
+  await housing.take(caseId, 'finish', { result: '换了18盏', spent: 81_000, hours: 12 })
+  expect((await shown(caseId)).forms).toMatchObject({ plan: { budget: 90_000 }, result: { spent: 81_000, hours: 12 } })
+  expect(await say(caseId, '亮堂了')).toEqual(['亮堂了'])
+  const verdict = { solved: 'YES', remark: '都说亮了' }
+  expect(await community.refused(caseId, 'rate', verdict)).toContain('请居民说说')
+  setClock(new Date(`${inDays(30)}T09:00:00+08:00`))
+  await doWhole(place.house, 'cases.keepTime')
+  await signIn()
+  expect(await community.waiting()).toEqual(['共建项目：待社区评价'])
+  await community.take(caseId, 'rate', verdict)
+  await expect(blow('HARD'), 'the agreement has ended meanwhile').rejects.toThrow('不在列表里')
+})

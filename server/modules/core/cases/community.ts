@@ -1,0 +1,107 @@
+/** What is chosen in the procedures of a community (`among: { found }`): communities, units that can be called, and resources that fit a need. */
+import { agencyId, placeName, placesWithin } from '#modules/directory/agencies'
+import { locate } from '#modules/directory/organisations'
+import { type Context, type Node, type RawBuilder, sql, wrong } from '#platform'
+import type { Found } from '#procedures'
+import { procedures } from '#procedures/definitions'
+import type { Offered } from '#modules/directory/registers'
+import type { Finder, Search } from './choiceProviders.ts'
+import { branches, committees } from './receivers.ts'
+
+const mostFound = 100
+
+const isWanted = ({ id, q = '' }: Search, key: RawBuilder<unknown>, words: RawBuilder<unknown>) =>
+  id === undefined ? sql`position(${q.toLowerCase()} in lower(${words})) > 0` : sql`${key} = ${id}`
+
+/** SQL: does the organisation `o` lead a village, community or township? It is the highest there, and not that of a firm or school. */
+export const leadsPlace = sql`o.dissolved_on is null and o.area_code not like '%000000'
+  and (o.sector in ('RURAL', 'COMMUNITY') or (o.sector = 'GOV' and o.kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')))
+  and not exists (select from organisations.organisation p where p.id = o.parent_id and p.area_code = o.area_code)`
+
+export const isLocal = async (ctx: Context, { id }: Node): Promise<boolean> =>
+  (await ctx.find(sql`select from organisations.organisation o where o.id = ${id} and ${leadsPlace}`)) !== undefined
+
+/** @throws DomainError INVALID */
+export async function refuseUnlessLocal(ctx: Context, node: Node): Promise<void> {
+  if (await isLocal(ctx, node)) return
+  const en =
+    'The party organisation of a community, village or township begins this. If yours is one, ask your superior to correct its area and sector.'
+  throw wrong(
+    'INVALID',
+    'body.procedure',
+    '这件事由社区（村）或乡镇党组织发起。本组织就是的，请上级在“更正基本信息”中核对行政区划和所属领域。',
+    en,
+  )
+}
+
+const local = procedures.filter((defined) => defined.local).map(({ code }) => code)
+
+/** SQL: is the case `k` one that this place began, or its township, or a place in it? @param area code of a village, community or township */
+export function isOfPlace(area: string): RawBuilder<unknown> {
+  const township = `${area.slice(0, 9)}000`
+  return sql`k.county = ${area.slice(0, 6)} and k.procedure = any(${local}::text[]) and exists (
+    select from organisations.organisation o where o.id = k.organisation_id
+      and ${area === township ? sql`starts_with(o.area_code, ${area.slice(0, 9)})` : sql`o.area_code in (${area}, ${township})`})`
+}
+
+/** Those of one's own county; by their name also others, since people work in one county and live in the next. */
+const communities: Finder = (ctx, search) => {
+  const { county = '', path = '' } = search.from ?? {}
+  return ctx.query(sql<Offered>`
+    select o.id as "entryId", o.short_name as name, o.id as organisation_id, s.name as "organisationName"
+    from organisations.organisation o join organisations.organisation s on s.id = o.parent_id
+    where ${leadsPlace} and o.area_code not like '%000' and ${isWanted(search, sql`o.id`, sql`o.name`)}
+      and ${(search.q ?? search.id) === undefined ? sql`o.county = ${county}` : sql`true`}
+    order by starts_with(${path}, o.path) desc, o.county = ${county} desc, o.area_code limit ${mostFound}`)
+}
+
+/** Units whose agreement holds here or below, then the departments of the county. Nobody calls the discipline inspection. */
+const units: Finder = async (ctx, search) => {
+  if (search.from === undefined) return []
+  const county = `${(await locate(ctx, search.from)).county}000000`
+  const rows = await ctx.query(sql<Offered & { agreed: boolean }>`
+    select u.id as "entryId", ${placeName(sql`u.id`)} as name, u.id as organisation_id, '' as "organisationName", bool_or(u.agreed) as agreed from (
+      select organisation_id as id, true as agreed from cases.case
+      where procedure = 'co-building' and state = 'AGREED' and about_id in (${placesWithin(search.from)})
+      union all select id, false from agencies.agency
+      where parent_id = ${agencyId(county)} and kind = 'DEPARTMENT' and closed_on is null and id <> ${agencyId(county, 'DISCIPLINE')}) u
+    where u.id <> ${search.from.id} and ${isWanted(search, sql`u.id`, placeName(sql`u.id`))} group by u.id order by agreed desc, name limit ${mostFound}`)
+  return rows.map(({ agreed, ...unit }) => ({
+    ...unit,
+    reason: agreed ? { zh: '共建单位', en: 'Co-building unit' } : { zh: '部门', en: 'Department' },
+  }))
+}
+
+const areaCodeOf = (id: unknown) =>
+  sql`(select area_code from organisations.organisation where id = ${id} union all select area_code from agencies.agency where id = ${id})`
+
+const distances = [
+  { zh: '本社区', en: 'in this community' },
+  { zh: '本乡镇', en: 'in this township' },
+  { zh: '本县市', en: 'in this county' },
+] as const
+
+/** Resources of the county: first by kind, then by time, then by distance. Those that fit less stay in the list, and say so. */
+const resources: Finder = async (ctx, search) => {
+  const { from, answers: { kind = '', time = '', day = null } = {} } = search
+  if (from === undefined) return []
+  const rows = await ctx.query(sql<Offered & { fits: boolean; free: boolean; distance: 0 | 1 | 2 }>`
+    select e.id as "entryId", e.name, e.organisation_id, ${placeName(sql`e.organisation_id`)} as "organisationName", e.answers ->> 'kind' = ${kind} as fits,
+      jsonb_exists(e.answers -> 'times', ${time}) and coalesce(e.until_on >= ${day}::date, true) as free,
+      case when there.area_code = here.area_code and here.area_code not like '%000' then 0
+        when left(there.area_code, 9) = left(here.area_code, 9) then 1 else 2 end as distance
+    from registers.entry e, ${areaCodeOf(from.id)} here, lateral ${areaCodeOf(sql`e.organisation_id`)} there
+    where e.county = ${from.county} and e.register = 'resources' and e.latest and not e.gone and coalesce(e.until_on >= platform.today(), true)
+      and ${isWanted(search, sql`e.id`, sql`e.found_by || ${placeName(sql`e.organisation_id`)}`)}
+    order by fits desc, free desc, distance, e.name limit ${mostFound}`)
+  return rows.map(({ fits, free, distance, ...resource }) => {
+    const parts = [
+      fits ? { zh: '类别对口', en: 'the right kind' } : { zh: '类别不同', en: 'another kind' },
+      free ? { zh: '时间合适', en: 'free then' } : { zh: '时间不合', en: 'not free then' },
+      distances[distance],
+    ]
+    return { ...resource, reason: { zh: parts.map(({ zh }) => zh).join('，'), en: parts.map(({ en }) => en).join(', ') } }
+  })
+}
+
+export const ownFinders = { communities, units, resources, committees, branches } satisfies Partial<Record<Found, Finder>>

@@ -1,0 +1,161 @@
+/** 资讯 and 党员教育片: some can be read, some wait for a review; of films one of each kind came out this month. */
+import { demoId } from '#modules/directory/organisations'
+import { addDays } from '#rules'
+import type { Told } from './told.ts'
+
+const border = demoId('branch', '隔界村')
+const community = demoId('village', '532301102006')
+const committee = (area: string) => demoId('committee', area)
+const pass = { verdict: 'PASS' }
+
+/** Whoever wrote it, then those who read it in turn; the latest so many days ago. */
+const read = (readers: readonly string[], daysAgo: number): Told['steps'] =>
+  (['first', 'second', 'final'] as const).flatMap((step, n) => {
+    const [name] = readers.slice(n, n + 1)
+    return name === undefined ? [] : [[step, step === 'final' ? 'head' : 'staff', name, daysAgo, pass] as const]
+  })
+
+const article = (
+  at: string,
+  [writer = '', ...readers]: readonly string[],
+  daysAgo: number,
+  content: { title: string; column: string; text: string; reach?: string },
+): Told => ({
+  procedure: 'article',
+  at,
+  steps: [['open', 'staff', writer, daysAgo, { reach: 'EVERYBODY', ...content }], ...read(readers, daysAgo)],
+})
+
+/** Twelve days from each of its people to the next; whoever made it hands it in on the day before it is read. */
+const film = (
+  at: string,
+  people: readonly string[],
+  daysAgo: number,
+  topic: { title: string; kind: string; languages: string[]; about: string },
+  licence?: { owner: string; licence: string; days: number },
+): Told => {
+  const [maker = '', head, ...readers] = people
+  const began = daysAgo + 12 * (people.length - 1)
+  const cut = { minutes: 15, where: `片库 ${topic.title}`, reach: 'EVERYBODY' }
+  const rights =
+    ({ days, ...said }: NonNullable<typeof licence>) =>
+    (today: string) => ({ ...said, ends: addDays(today, days), agreed: true })
+  return {
+    procedure: 'film',
+    at,
+    steps: [
+      ['open', 'staff', maker, began, topic],
+      ...(head === undefined ? [] : [['approve', 'head', head, began - 12, (today: string) => ({ readyOn: addDays(today, 12) })] as const]),
+      ...(readers.length === 0 ? [] : [['deliver', 'staff', maker, daysAgo + 1, cut] as const]),
+      ...read(readers, daysAgo),
+      ...(licence === undefined ? [] : [['release', 'staff', readers[0] ?? '', daysAgo, rights(licence)] as const]),
+    ],
+  }
+}
+
+const centre = ['段晓梅', '李文山', '和丽华', '赵永昌', '李文山'] as const
+
+export const published: readonly Told[] = [
+  article(border, ['白云芬'], 0, {
+    title: '雨后巡边，这三段路绕着走',
+    column: 'DAILY',
+    text: '昨晚下了一夜雨，七号界碑下面的土坡塌了一角，老鹰岩和小河口两处路面全是稀泥。这几天巡边、上山收草果，请走上面的机耕路，多花二十分钟，稳当。\n路修好了再告诉大家。',
+  }),
+  article(committee('532530102000'), ['罗正刚', '何丽', '马文忠'], 0, {
+    title: '赶街天，镇上多开两个办事窗口',
+    column: 'NOTICE',
+    text: '从这个月起，逢赶街天便民服务中心多开两个窗口，中午不休息。\n带身份证就能办，材料不齐的先收件，回去用手机补。不会用手机的，窗口有人帮着填。',
+  }),
+  article(committee('532530000000'), ['李志宏', '白玉珍', '张建华', '普文华'], 1, {
+    title: '四个村的草果合到一起卖',
+    column: 'VILLAGES',
+    text: '往年各家背到街上卖，一天一个价。今年四个村的党支部商量好，统一烘干、统一过秤、统一找买家。\n第一批货上周装车，钱当天打到各家账上。下一批月底收，想一起卖的找本村支部登记。',
+  }),
+  article(committee('532530000000'), ['李志宏'], 0, {
+    title: '外出务工前，先把这三件事办了',
+    column: 'POLICY',
+    text: '第一，党员在手机上登记外出，支部帮着联系那边的党组织。第二，家里有老人孩子的，告诉村里留个电话。第三，医保先备案，在外面看病就能直接结算。',
+  }),
+  article(committee('530602104000'), ['吴兴平', '赵德明', '王秀英', '刘永贵'], 5, {
+    title: '返乡党员的学习安排',
+    column: 'NOTICE',
+    reach: 'BELOW',
+    text: '春节前后回来的党员多，各支部把集中学习排在腊月二十六以后。路上赶不回来的，可以线上参加，或者由支部送学上门。',
+  }),
+  article(committee('530602104000'), ['吴兴平', '赵德明', '王秀英'], 0, {
+    title: '苹果进冷库，党员先试了一季',
+    column: 'VILLAGES',
+    text: '去年冬天，六户党员先把自家苹果存进村里的冷库，过完年才卖，每斤多卖了几角钱。\n今年想存的农户多了，村里正在排库位，先报名的先安排。',
+  }),
+  article(community, ['杨秀兰', '李建平', '周文丽', '杨学忠'], 1, {
+    title: '三楼的张阿姨，给全楼修了十年的灯',
+    column: 'PEOPLE',
+    text: '楼道灯一坏，大家先想到的不是物业，是三楼的张阿姨。她退休前在电厂，工具箱一直放在门口。\n问她图什么，她说：黑着灯，老人孩子容易摔。',
+  }),
+  film(
+    committee('530000000000'),
+    centre,
+    1,
+    {
+      title: '开好一次支部党员大会',
+      kind: 'COURSE',
+      languages: ['zh'],
+      about: '从通知到记录，一步一步讲给新任支部书记听。',
+    },
+    { owner: '省党员教育中心', licence: '自有', days: 700 },
+  ),
+  film(
+    committee('530000000000'),
+    centre,
+    2,
+    {
+      title: '界碑旁的党小组',
+      kind: 'FILM',
+      languages: ['zh', 'hni'],
+      about: '一个边境村党小组的一年，给全省党员看。',
+    },
+    { owner: '州广播电视台', licence: '授字2026-118号', days: 180 },
+  ),
+  film(
+    committee('530000000000'),
+    centre,
+    4,
+    {
+      title: '议事会怎么把停车位议出来的',
+      kind: 'CASE',
+      languages: ['zh'],
+      about: '一个老小区开了五次会，给社区干部参考。',
+    },
+    { owner: '省党员教育中心', licence: '自有', days: 700 },
+  ),
+  film(committee('530000000000'), ['段晓梅'], 1, {
+    title: '用佤语讲党章',
+    kind: 'COURSE',
+    languages: ['prk'],
+    about: '请本地老师用佤语讲，给听不惯汉语的老党员。',
+  }),
+  film(committee('532530000000'), ['李志宏', '普文华', '白玉珍', '张建华', '普文华'], 0, {
+    title: '草果育苗和采收',
+    kind: 'COURSE',
+    languages: ['zh', 'hni', 'hmn'],
+    about: '农技员在地里讲，给种植户看。',
+  }),
+  film(committee('530602000000'), ['吴兴平', '蒋国华'], 3, {
+    title: '在外十年，支部没有断过联系',
+    kind: 'CASE',
+    languages: ['zh'],
+    about: '一个支部怎么管好三十多名外出党员。',
+  }),
+  film(
+    committee('532301000000'),
+    ['普丽芬', '李建国', '杨学忠', '周文丽', '李建国'],
+    6,
+    {
+      title: '火塘边的党课',
+      kind: 'FILM',
+      languages: ['ii', 'zh'],
+      about: '彝族老支书用彝语讲村里的变化。',
+    },
+    { owner: '州广播电视台', licence: '授字2026-77号', days: 20 },
+  ),
+]

@@ -1,0 +1,51 @@
+/** The demo of service items: what the station of 金水河村 has done lately, a result that waits there, and a mandate. */
+import { agencyId } from '#modules/directory/agencies'
+import { addDays, checkCharacter } from '#rules'
+import type { Told } from './told.ts'
+
+const area = '532530102201'
+const at = agencyId(area)
+
+/** No place has this code, so nobody has this number. */
+function person(name: string, born: string) {
+  const digits = `530000${born}901`
+  return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
+}
+
+const allowance = (name: string, born: string, daysAgo: number): Told['steps'] => [
+  ['open', 'citizen', '', daysAgo, { applicant: person(name, born), account: '6230000000004321', delivery: 'STATION' }],
+  ['accept', 'window', '', daysAgo - 1],
+  ['examine', 'department', '', daysAgo - 4, { fits: true }],
+  ['grant', 'head', '', daysAgo - 5, { amount: 5000 }],
+]
+
+export const services: readonly Told[] = [
+  {
+    procedure: 'service.old-age-allowance',
+    at,
+    area,
+    steps: [...allowance('邓阿婆', '19410305', 12), ['handAtStation', 'station', '', 5]],
+  },
+  { procedure: 'service.old-age-allowance', at, area, steps: allowance('盘老三', '19430817', 6) },
+  {
+    procedure: 'home-visit',
+    at,
+    area,
+    steps: [['open', 'citizen', '', 0, { who: '邓阿婆', house: '下寨12号', what: '腿脚不便，想办养老金资格认证' }]],
+  },
+  {
+    procedure: 'mandate',
+    at,
+    area,
+    steps: [
+      [
+        'open',
+        'citizen',
+        '',
+        8,
+        (today) => ({ applicant: person('盘老三', '19430817'), matters: ['CIVIL_AFFAIRS'], until: addDays(today, 90), house: '上寨7号' }),
+      ],
+      ['agree', 'agent', '', 8, { seen: true }],
+    ],
+  },
+]

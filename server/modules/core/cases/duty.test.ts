@@ -1,0 +1,71 @@
+/** Given a roster: a shift is handed over to whoever comes next, and one that somebody cannot take is another's once they say so. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getProcedure } from '#contract/core/procedures'
+import { listEntries, putEntry } from '#contract/directory/registers'
+import { listChoices } from '#contract/core/publicCases'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { addDays, dayOf } from '#rules'
+import { type Desk, deskAt, fillOffices, lastPaper } from '../../../test/offices.ts'
+
+const [town, elsewhere] = ['532530102000', '532530101000']
+let place: OpenTestHouse
+let ending: Desk
+let next: Desk
+let stranger: Desk
+let head: Desk
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  ending = await deskAt(place, '罗小琴', town)
+  next = await deskAt(place, '李接班', town)
+  stranger = await deskAt(place, '王外镇', elsewhere)
+  head = await deskAt(place, '赵镇长', town, undefined, 'AGENCY_HEAD')
+})
+afterAll(() => place.close())
+
+test('a shift is handed over once another person has taken it', async () => {
+  const id = await ending.open('handover', { happened: '金水河水位涨了 30 厘米', left: '明早 8 点再看一次水位' })
+  expect(await ending.waiting()).toEqual([])
+  expect(await ending.refused(id, 'takeOver')).toContain('须由另一个人办理')
+  expect(await next.waiting()).toEqual(['交接班：待接班'])
+  await next.take(id, 'takeOver')
+  expect(await next.waiting()).toEqual([])
+  expect(await lastPaper(next, id)).toMatch(/^交接班记录.*再看一次水位.*\d\d:\d\d罗小琴登记.*\d\d:\d\d李接班接班/)
+  const byMinutes = async (code: string) => (await next.person.call(getProcedure, { params: { code }, query: {} })).byMinutes
+  expect(await Promise.all(['handover', 'event', 'whistle', 'shift-swap'].map(byMinutes))).toEqual([true, true, true, false])
+})
+
+test('a shift that somebody cannot take is asked for, allowed by the head, taken by a colleague, and theirs in the roster', async () => {
+  const day = addDays(dayOf(new Date()), 3)
+  const entryId = randomUUID()
+  const params = { organisationId: ending.organisationId, register: 'shifts' }
+  const answers = { name: '周四夜班', who: '罗小琴、王大山', leader: '赵镇长', phone: '0873-5221234' }
+  await ending.person.call(putEntry, { params: { ...params, entryId }, body: { answers, until: addDays(day, 1) } })
+  const choices = async ({ person }: Desk) =>
+    (await person.call(listChoices, { params: { code: 'shift-swap', field: 'shift' }, query: {} })).items.map(({ name }) => name)
+  expect([await choices(ending), await choices(stranger)]).toEqual([['周四夜班'], []])
+  const shift = { entryId, name: '周四夜班', organisationId: ending.organisationId }
+  await expect(stranger.open('shift-swap', { shift, day }), 'a shift of another office').rejects.toThrow('body.answers.shift')
+  for (const other of [addDays(day, 60), addDays(day, -1)])
+    await expect(ending.open('shift-swap', { shift, day: other }), 'not the day of that shift').rejects.toThrow('body.answers.day')
+
+  const id = await ending.open('shift-swap', { shift, day, wish: '李接班，我替你值周日' })
+  expect([await next.waiting(), await head.waiting()]).toEqual([[], ['换班：待负责人同意']])
+  await head.take(id, 'allow')
+  expect(await next.waiting()).toEqual(['换班：等人替班'])
+  expect(await ending.waiting()).toEqual([])
+  expect(await next.refused(id, 'withdraw')).toContain('只有提出的人')
+  await next.take(id, 'take')
+  expect(await lastPaper(next, id)).toMatch(/^换班单.*周四夜班.*赵镇长同意换.*李接班我来值/)
+  expect((await next.person.call(listEntries, { params, query: {} })).items).toMatchObject([
+    { answers: { who: '李接班、王大山' }, version: 1 },
+  ])
+  const again = await next.open('shift-swap', { shift, day })
+  await head.take(again, 'allow')
+  const body = { answers: { ...answers, who: '王大山' }, until: addDays(day, 1), version: 1 }
+  await head.person.call(putEntry, { params: { ...params, entryId }, body })
+  expect(await ending.refused(again, 'take'), 'the roster was changed meanwhile').toContain('已经不是李接班的了')
+  await next.take(again, 'withdraw')
+})

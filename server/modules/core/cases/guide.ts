@@ -1,0 +1,118 @@
+/** How something is done, told to whoever thinks of asking for it: from the definition, with the times as they read today. */
+import type { getProcedure, listProcedures } from '#contract/core/procedures'
+import type { ReturnsOf } from '#contract/operation'
+import { DomainError, type Sentence } from '#platform'
+import {
+  belongsTo,
+  type Carried,
+  isExact,
+  isOffice,
+  kindOf,
+  list,
+  permissionOf,
+  type Procedure,
+  type Side,
+  stepsAt,
+  timeInWords,
+  timeOf,
+} from '#procedures'
+import { findProcedure } from '#procedures/definitions'
+import { cite, dayOf, everywhere } from '#rules'
+
+const levels: Readonly<Record<Extract<Side, { matter: string }>['level'], Sentence>> = {
+  VILLAGE: { zh: '村便民服务站', en: 'the village station' },
+  TOWNSHIP: { zh: '乡镇便民服务中心', en: 'the township' },
+  COUNTY: { zh: '县级部门', en: 'the county' },
+  PREFECTURE: { zh: '州市部门', en: 'the prefecture' },
+  PROVINCE: { zh: '省级部门', en: 'the province' },
+}
+
+const publisher: Sentence = { zh: '发布的单位', en: 'whoever published it' }
+
+const whoIs = (side: Side | undefined): Sentence =>
+  side === 'applicant' || side === undefined
+    ? { zh: '您', en: 'you' }
+    : side === 'machine'
+      ? { zh: '系统自动办理', en: 'the system' }
+      : 'named' in side
+        ? { zh: '责任人', en: 'whoever was named' }
+        : 'matter' in side
+          ? levels[side.level]
+          : 'whose' in side
+            ? { zh: '对方单位', en: 'whose it is' }
+            : 'above' in side
+              ? { zh: '上级党组织', en: 'the superior organisation' }
+              : { zh: '党组织', en: 'the organisation' }
+
+/** What it is, who begins it, and where it belongs. */
+export function rowOf(defined: Procedure<Carried>): Omit<ReturnsOf<typeof listProcedures>['items'][number], 'spelt'> {
+  const { code, version, words, about, sides, opens, group, local, voluntary, area = 'services', agencies = false } = defined
+  const by = list(opens.by).map((name) => sides[name])
+  const [office] = by.filter(isOffice)
+  const self = by.find((side) => side !== undefined && !isOffice(side))
+  return {
+    code,
+    version,
+    words,
+    about,
+    area,
+    group,
+    local,
+    voluntary,
+    of: belongsTo(defined),
+    agencies: agencies || belongsTo(defined) === 'place',
+    begins: office === undefined ? null : permissionOf(office),
+    own: self === undefined ? null : { asked: typeof self === 'object' && 'named' in self ? self.named : null },
+  }
+}
+
+/** The usual way, from the opening to the best end: the first step of each state. */
+function wayOf(defined: Procedure<Carried>): ReturnsOf<typeof getProcedure>['way'] {
+  const { opens, states, sides, forms } = defined
+  const way: ReturnsOf<typeof getProcedure>['way'] = []
+  const when = { ...everywhere, on: dayOf(new Date()) }
+  let here = opens.state
+  for (let n = 0; n < 20 && states[here]?.end === undefined; n += 1) {
+    const [, step] = stepsAt(defined, here)[0] ?? []
+    if (step === undefined) break
+    const { within } = states[here] ?? {}
+    const side = sides[list(step.by)[0] ?? '']
+    const { among = {}, short } = (isOffice(side) && 'whose' in side && side.above !== true && forms[opens.form]?.[side.whose]) || {}
+    const by = 'shown' in among ? publisher : 'register' in among || ('found' in among && defined.local) ? short : undefined
+    way.push({ words: step.words, by: by ?? whoIs(side), within: within === undefined ? null : timeInWords(timeOf(within, when)) })
+    const to = typeof step.to === 'string' ? step.to : (step.to.at(kindOf(defined.code) === 'service' ? -1 : 0)?.to ?? here)
+    if (to === 'same') break
+    here = to
+  }
+  return way
+}
+
+/** The step of an agency that leads from the opening straight to a good end. */
+function spotOf(defined: Procedure<Carried>): ReturnsOf<typeof getProcedure>['spot'] {
+  for (const [step, { words, form = null, by, to }] of stepsAt(defined, defined.opens.state)) {
+    const side = defined.sides[list(by)[0] ?? '']
+    if (typeof to !== 'string' || defined.states[to]?.end !== 'done' || !isOffice(side) || !('matter' in side)) continue
+    return { step, words, form, matter: side.matter, level: side.level }
+  }
+  return undefined
+}
+
+/** @throws DomainError NOT_FOUND */
+export function guide(code: string, version: number | undefined): ReturnsOf<typeof getProcedure> {
+  const defined = findProcedure(code, version)
+  if (defined === undefined) throw new DomainError('NOT_FOUND')
+  const { basis, forms, opens, whole, filed, states } = defined
+  const when = { ...everywhere, on: dayOf(new Date()) }
+  const [promised] = whole
+  return {
+    ...rowOf(defined),
+    source: defined.source ?? cite(basis),
+    forms: forms as ReturnsOf<typeof getProcedure>['forms'],
+    opens: opens.form,
+    filed: filed ?? null,
+    byMinutes: Object.values(states).some(({ within }) => within !== undefined && isExact(timeOf(within, when))),
+    way: wayOf(defined),
+    spot: spotOf(defined),
+    promised: promised === undefined ? null : timeInWords(timeOf(promised.within, when)),
+  }
+}

@@ -1,0 +1,217 @@
+/** Given a county bureau that wants something from its townships: what is on record is not asked for again, the rest is agreed to, reported, and questioned. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { getShown, listShown } from '#contract/core/publicCases'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { setClock } from '#platform'
+import { addDays, addMonths, dayOf } from '#rules'
+import { smallTree } from '../../../test/tree.ts'
+import { type Desk, deskAt, deskOf, fillOffices, paperOf } from '../../../test/offices.ts'
+
+const [county, town, elsewhere] = ['532530000000', '532530102000', '530602104000']
+const areas: Record<string, string> = { 甲镇党委: town, 甲村党支部: '532530102201', 乙村党支部: '532530102202' }
+let place: OpenTestHouse
+let desks: Record<'clerk' | 'head' | 'government' | 'town' | 'neighbour' | 'village' | 'elsewhere', Desk>
+
+beforeAll(async () => {
+  place = await openTestHouse(smallTree.map((each) => ({ ...each, ...(each.name in areas && { areaCode: areas[each.name] ?? '' }) })))
+  await fillOffices(place)
+  desks = {
+    clerk: await deskAt(place, '杨丽红', county, 'CIVIL_AFFAIRS'),
+    head: await deskAt(place, '马国栋', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    government: await deskAt(place, '段永平', county, undefined, 'AGENCY_HEAD'),
+    town: await deskAt(place, '罗小琴', town),
+    neighbour: await deskAt(place, '李邻镇', '532530101000'),
+    village: await deskAt(place, '刀村站', '532530102201'),
+    elsewhere: await deskAt(place, '王外县', elsewhere),
+  }
+})
+afterAll(() => place.close())
+
+const today = dayOf(new Date())
+const rest = {
+  rest: '独居老人用火安全情况',
+  level: 'TOWNSHIP',
+  why: '县消防通知第3条，冬季排查',
+  minutes: 30,
+  every: 'ONCE',
+  firstOn: addDays(today, 10),
+}
+const until = addDays(today, 20)
+const owes = `报材料：${rest.rest}`
+const shownTo = async ({ person }: Desk) => (await person.call(listShown, { query: { procedure: 'info-request' } })).items
+const whole = ({ person, organisationId }: Desk, caseId: string) => person.call(contract.getCase, { params: { organisationId, caseId } })
+/** A request that stands. */
+async function asked(more = {}): Promise<string> {
+  const id = await desks.clerk.open('info-request', { known: ['MEMBERS'], ...rest, until, ...more })
+  await desks.head.take(id, 'agree')
+  return id
+}
+async function objects(id: string, more = {}): Promise<string> {
+  const row = (await shownTo(desks.town)).find((each) => each.id === id)
+  const request = { entryId: id, name: row?.name, organisationId: row?.organisationId }
+  const answers = { request, kind: 'TWICE', text: '消防站上个月刚要过一遍', own: false, ...more }
+  const body = { procedure: 'info-objection', version: 1, answers }
+  return (await desks.town.person.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })).id
+}
+
+test('a request for what is on record ends at once, and says where it is', async () => {
+  const id = await desks.clerk.open('info-request', { known: ['CASES', 'REGISTERS'] })
+  expect(await whole(desks.clerk, id)).toMatchObject({
+    end: 'refused',
+    stateWords: { zh: expect.stringContaining('平台上已经有') as string },
+  })
+  expect(await desks.head.waiting(), 'nobody decides on it').toEqual([])
+})
+
+test.each([
+  ['党员人数、名单', 'ON_RECORD', { match: 'SAME', items: '党员人数', found: ['MEMBERS'] }],
+  ['请报送各支部的党员花名册', 'ON_RECORD', { found: ['MEMBERS'] }],
+  ['1. 独居老人户数；2. 本季度三会一课完成情况和流动党员台账', 'ON_RECORD', { found: ['DUTIES', 'FLOATING'] }],
+  ['困难党员名单', 'TO_AGREE', { match: 'ALIKE', items: '困难党员名单', found: ['MEMBERS'] }],
+  ['敬老院空床位', 'TO_AGREE', { match: 'NONE' }],
+])('what is typed is compared with what is on record: %s', async (typed, state, answers) => {
+  const id = await desks.clerk.open('info-request', { ...rest, rest: typed, until })
+  expect(await whole(desks.clerk, id)).toMatchObject({ state, entries: [{}, { step: 'sort', answers }] })
+  if (state === 'TO_AGREE') await desks.clerk.take(id, 'stop')
+})
+
+test('it may be for some units only; one that nobody would get is refused', async () => {
+  const id = await asked({ only: '金水河镇' })
+  expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ whom: '金水河镇便民服务中心', units: 1 })
+  expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[owes], []])
+  await desks.clerk.take(id, 'stop')
+  const params = { organisationId: desks.clerk.organisationId, caseId: randomUUID() }
+  const sent = (more: object) => ({ params, body: { procedure: 'info-request', version: 1, answers: { ...rest, until, ...more } } })
+  const far = { firstOn: addDays(today, 400), until: '2099-12-31' }
+  for (const more of [{ only: '金水河镇、盘河镇' }, { only: '金' }, { level: 'COUNTY' }, { until: today }, far]) {
+    const { fields } = await desks.clerk.person.refusal(contract.openCase, sent(more))
+    expect(fields).toMatchObject([{ path: `body.answers.${Object.keys(more)[0]}` }])
+  }
+  const opened = await desks.clerk.person.call(contract.openCase, sent({ units: 1 }))
+  expect(opened.entries[0]?.answers, 'nobody sets their own price').toMatchObject({ units: 14 })
+  expect((await desks.clerk.person.call(contract.openCase, sent({ units: 1 }))).id, 'sent again').toBe(opened.id)
+  await desks.clerk.take(opened.id, 'stop')
+})
+
+test('a department of a prefecture asks its own kind in the counties', async () => {
+  const above = await deskAt(place, '州民政', '532500000000', 'CIVIL_AFFAIRS')
+  const id = await above.open('info-request', { ...rest, level: 'COUNTY', until })
+  await (await deskAt(place, '州局长', '532500000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')).take(id, 'agree')
+  expect([await desks.clerk.waiting(), await desks.government.waiting(), await desks.town.waiting()]).toEqual([[owes], [], []])
+  await above.take(id, 'stop')
+})
+
+test('the rest is agreed to by another person, who sees what it costs; then those below read it, and report', async () => {
+  const id = await desks.head.open('info-request', { ...rest, until })
+  expect(await desks.head.waiting(), 'whoever wrote it does not agree to it').toEqual([])
+  expect((await desks.government.person.call(listMyTasks)).items).toMatchObject([
+    { title: { zh: '向下级要材料：待同意' }, note: { zh: expect.stringContaining('独居老人用火安全情况') as string } },
+  ])
+  expect((await whole(desks.government, id)).entries[0]?.answers).toMatchObject({ units: 14, times: 1, hours: 7 })
+  expect(await shownTo(desks.town)).toEqual([])
+  await desks.government.take(id, 'agree')
+  expect(await shownTo(desks.town)).toMatchObject([{ id, name: rest.rest, organisationName: '金平县民政局' }])
+  expect(await shownTo(desks.elsewhere), 'another county').toEqual([])
+  expect([await desks.town.waiting(), await desks.government.waiting()], 'those below, and not those above').toEqual([[owes], []])
+  expect(await desks.village.waiting(), 'nor those further below').toEqual([])
+  expect(await paperOf(place, desks.clerk.person, id, desks.clerk.organisationId)).toMatch(
+    /报送材料通知.*请报送：独居老人.*等14个单位.*金平县民政局/s,
+  )
+  expect((await place.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
+
+  const request = { entryId: id, name: rest.rest, organisationId: desks.clerk.organisationId }
+  const answer = await desks.town.open('info-answer', { request, text: '共 23 户，3 户电线老化，已经换了' })
+  expect(await desks.town.waiting(), 'it is written').toEqual([])
+  expect(await whole(desks.clerk, answer)).toMatchObject({ end: 'done', entries: [{ answers: { text: expect.any(String) as string } }] })
+  const { items } = await desks.clerk.person.call(contract.listCases, {
+    params: { organisationId: desks.clerk.organisationId },
+    query: { view: 'all', procedure: 'info-answer' },
+  })
+  expect(items).toMatchObject([{ id: answer }])
+  await desks.clerk.take(id, 'stop')
+  expect(await shownTo(desks.town)).toEqual([])
+})
+
+test('whoever has to report objects without a name; whoever asks answers, the next level decides, and then it stops', async () => {
+  const id = await asked()
+  const objection = await objects(id)
+  expect(await desks.head.waiting()).toEqual(['这份材料不该报：待答复'])
+  expect(JSON.stringify(await whole(desks.head, objection))).not.toContain('罗小琴')
+  await desks.head.take(objection, 'answer', { answer: '消防站要的是单位，不是住户' })
+  const step = { params: { caseId: objection, entryId: randomUUID() }, body: { step: 'appeal', seen: 2 } }
+  await desks.town.person.call(contract.moveMyCase, step)
+  expect(await desks.government.waiting()).toEqual(['这份材料不该报：待上级裁定'])
+  await desks.government.take(objection, 'overrule', { ruling: '用消防站的数，民政局不再要' })
+  expect(await whole(desks.clerk, id)).toMatchObject({ end: 'withdrawn', stateWords: { zh: '已停报' } })
+  expect(await shownTo(desks.town)).toEqual([])
+})
+
+test('one that should not burden whoever objects goes on for the others', async () => {
+  const id = await asked()
+  const nameless = await objects(id)
+  expect(await desks.head.refused(nameless, 'excuse'), 'nobody knows who').toContain('按现有情况不能')
+  const objection = await objects(id, { own: true })
+  expect(JSON.stringify(await whole(desks.head, objection))).toContain('金水河镇便民服务中心')
+  expect(await desks.town.waiting(), 'not before it is decided').toEqual([owes])
+  await desks.head.take(objection, 'excuse')
+  expect(await whole(desks.head, objection)).toMatchObject({ end: 'done', stateWords: { zh: '您这里不用报，别处照报' } })
+  expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[], [owes]])
+  await desks.clerk.take(id, 'stop')
+})
+
+test('what recurs comes back each time, with the day of that time', async () => {
+  const day = (n: number) => addDays(today, n)
+  const id = await asked({ every: 'WEEK', firstOn: day(1) })
+  expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 3, hours: 21 })
+  const request = { entryId: id, name: rest.rest, organisationId: desks.clerk.organisationId }
+  const report = () => desks.town.open('info-answer', { request, text: '没有变化' })
+  const dueAt = async (n: number) => {
+    if (n > 0) setClock(new Date(`${day(n)}T09:00:00+08:00`))
+    return (await desks.town.person.call(listMyTasks)).items.map(({ due }) => due)
+  }
+  expect(await dueAt(0)).toEqual([day(1)])
+  await report()
+  expect([await dueAt(4), await dueAt(5), await dueAt(9)]).toEqual([[], [day(8)], [day(8)]])
+  await report()
+  expect([await dueAt(9), await dueAt(12)], 'a late report is not the next').toEqual([[], [day(15)]])
+  await report()
+  expect(await dueAt(20), 'three times were asked for').toEqual([])
+  await desks.clerk.take(id, 'stop')
+})
+
+test('it ends by itself on its day', async () => {
+  const id = await asked({ firstOn: until })
+  await place.passTime(new Date(`${addDays(until, 1)}T09:00:00+08:00`))
+  expect(await whole(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '到期，已停报' } })
+})
+
+test('it ends after a year, whatever day was written', async () => {
+  const id = await desks.clerk.open('info-request', { ...rest, every: 'MONTH', firstOn: addMonths(today, 1), until: '2099-12-31' })
+  expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 12 })
+  await desks.head.take(id, 'agree')
+  const { items } = await desks.clerk.person.call(contract.listCases, {
+    params: { organisationId: desks.clerk.organisationId },
+    query: { view: 'all', procedure: 'info-request' },
+  })
+  expect(items.find((row) => row.id === id)?.due?.slice(0, 4)).toBe(String(Number(dayOf(new Date()).slice(0, 4)) + 1))
+})
+
+test('a party organisation asks in the same way', async () => {
+  const writer = deskOf(await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), place.node('甲镇党委').id)
+  const above = deskOf(await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '杨志强' }), place.node('甲县委').id)
+  const id = await writer.open('info-request', { ...rest, level: 'BRANCH', firstOn: addDays(until, 30), until: addDays(until, 30) })
+  expect(await above.waiting(), 'nobody else heads the committee').toContain('向下级要材料：待同意')
+  await above.take(id, 'agree')
+  const secretary = deskOf(await place.signIn('BRANCH_SECRETARY', '甲村党支部'), place.node('甲村党支部').id)
+  expect(await shownTo(secretary)).toMatchObject([{ id, organisationName: '甲镇党委' }])
+  expect(await secretary.waiting()).toContain(owes)
+  await writer.take(id, 'stop')
+
+  const second = await above.open('info-request', { ...rest, firstOn: addDays(until, 30), until: addDays(until, 30) })
+  await deskOf(await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '孙主任' }), above.organisationId).take(second, 'agree')
+  expect(await writer.waiting()).toContain(owes)
+  expect(await secretary.waiting(), 'the townships are asked, not their branches').not.toContain(owes)
+})

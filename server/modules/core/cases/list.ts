@@ -1,0 +1,351 @@
+/** Cases of an office, and those of a person. Each list walks one index; nothing is counted. */
+import { prefixOf } from '#modules/directory/areas'
+import type { listCases, listMyCases } from '#contract/core/cases'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { holds, isAgency, permissionsOf } from '#contract/roles'
+import { nameDots } from '#modules/directory/members'
+import { type Context, isDay, isId, isOneOf, type Node, type RawBuilder, Scope, type Services, sql, wrongCursor } from '#platform'
+import { type Answers, isAgreed, isChosen, list, isOfOrganisation, type Side, standsInWords } from '#procedures'
+import { procedures, proceduresOf } from '#procedures/definitions'
+import { plainFormer } from '#procedures/services'
+import { addDays, dayOf } from '#rules'
+import { openKey } from './storage/answers.ts'
+import { consequencesOf } from './workflow/stepHooks.ts'
+import { countedAs, isCounted, isCountedFor, isDepartment, itsKind, kindsOf } from './measures.ts'
+import { openKept, timeLines } from './storage/packed.ts'
+import { timeOfDay } from './serialize.ts'
+import { findNamed, hadHand, hadHandWithin, withCase } from './search.ts'
+import { isKeptFrom, mayRead, memberOn } from './workflow/parties.ts'
+import { definitionOf, latest, readShown } from './caseDetail.ts'
+
+type Keys = Pick<Services, 'secrets'>
+type Row = ReturnsOf<typeof listMyCases>['items'][number]
+interface Listed {
+  id: string
+  receivedBy: string
+  county: string
+  number: string
+  procedure: string
+  version: number
+  name: string
+  state: string
+  openedOn: string
+  entries: number
+  due: string | null
+  late?: boolean
+  /** Of a turn: where the office itself stands, and when its minutes run out. */
+  stands?: string | null
+  dueAt?: string | null
+  key: string
+}
+
+const columns = sql`k.id, k.received_by, k.county, k.number, k.procedure, k.version, k.state, k.entries, k.opened_on,
+  coalesce((select c.name from cases.concerned c where c.county = k.county and c.case_id = k.id order by c.field limit 1),
+    (select e.by_name from cases.entry e where e.county = k.county and e.case_id = k.id and e.place = 1 and k.applicant_id is not null), '') as name`
+
+/** Does the reader speak for a side: for themselves, or for a member of their branch? */
+type Speaks = (side: Side | undefined, member: string | undefined, receivedBy: string) => boolean
+
+async function presented(ctx: Context, services: Keys, rows: readonly Listed[], speaks: Speaks, waiting = false): Promise<Row[]> {
+  const today = dayOf(ctx.now)
+  const listed = await listedIn(ctx, services, rows)
+  return rows.map(({ version, key: _key, receivedBy, stands, dueAt, ...row }) => {
+    const defined = definitionOf(row.procedure, version)
+    const { words, steps } = defined
+    const said = listed.get(row.id) ?? {}
+    const isTheirs = (name: string) =>
+      speaks(defined.sides[name], memberOn({ defined, life: { answers: said } }, name)?.memberId, receivedBy)
+    const own = Object.entries(steps).flatMap(([name, { words: called, from, by, form }]) =>
+      form !== undefined && list(from).includes(row.state) && list(by).some(isTheirs) ? [{ step: name, words: called }] : [],
+    )
+    const [step, together] = waiting
+      ? (Object.entries(steps).find(([, { bulk, from }]) => bulk === true && list(from).includes(row.state)) ?? [])
+      : []
+    const stateWords = standsInWords(defined, stands ?? row.state)
+    const bulk = step === undefined || together === undefined ? null : { step, words: together.words }
+    const agreed = isAgreed(defined, row.state)
+    const late = row.late === true || (dueAt ? new Date(dueAt) < ctx.now : row.due !== null && row.due < today)
+    const ended = defined.states[row.state]?.end !== undefined
+    return {
+      ...row,
+      ...(ended && { ended }),
+      ...(dueAt && { time: timeOfDay(dueAt) }),
+      words,
+      stateWords,
+      agreed,
+      late,
+      steps: own,
+      bulk,
+      said,
+    }
+  })
+}
+
+/** The latest answers to the questions that lists show, by case. Kinds without such questions are not opened. @param also other questions that are wanted */
+export async function listedIn(
+  ctx: Context,
+  services: Keys,
+  rows: readonly Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>[],
+  also: readonly string[] = [],
+): Promise<Map<string, Answers>> {
+  const shown = new Map(
+    rows.flatMap(({ id, procedure, version }) => {
+      const defined = definitionOf(procedure, version)
+      const keys = Object.values(defined.forms).flatMap((form) =>
+        Object.keys(form).filter((key) => form[key]?.listed === true || also.includes(key)),
+      )
+      return keys.length === 0 ? [] : [[id, { defined, keys }] as const]
+    }),
+  )
+  if (shown.size === 0) return new Map()
+  const entries = await ctx.query(sql<{ caseId: string; id: string; step: string; sealed: Buffer; keySealed: Buffer | null }>`
+    select e.case_id, e.id, e.step, e.answers as sealed, k.key_sealed from ${timeLines} e
+    join cases.case k on k.county = e.county and k.id = e.case_id
+    where e.county = any(${[...new Set(rows.map(({ county }) => county))]}::text[]) and e.case_id = any(${[...shown.keys()]}::uuid[]) and e.answers is not null
+    order by e.place`)
+  return new Map(
+    [...Map.groupBy(entries, ({ caseId }) => caseId)].map(([caseId, own]) => {
+      const { defined, keys } = shown.get(caseId) ?? { defined: undefined, keys: [] }
+      const key = openKey(services, own[0]?.keySealed ?? null)
+      const opened = own.flatMap((row) => openKept(key, row))
+      const answers = defined === undefined ? {} : latest(defined, opened)
+      return [caseId, Object.fromEntries(keys.flatMap((name) => (name in answers ? [[name, answers[name]]] : [])))]
+    }),
+  )
+}
+
+/**
+ * Ids of those of these cases that the caller is kept from. Whoever is on such a list is among the hands of a turn, but so is whoever merely took a step:
+ * only the case itself tells them apart.
+ */
+export async function apartFrom(
+  ctx: Context,
+  services: Keys,
+  rows: readonly Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>[],
+): Promise<Set<string>> {
+  const apart = new Set<string>()
+  const guarded = rows.filter(({ procedure, version }) => definitionOf(procedure, version).apart !== undefined)
+  if (guarded.length === 0) return apart
+  const hands = await ctx.query(sql<{ caseId: string }>`
+    select case_id from cases.turn where county = any(${guarded.map(({ county }) => county)}::text[])
+      and case_id = any(${guarded.map(({ id }) => id)}::uuid[]) and ${ctx.account.id} = any(hands)`)
+  for (const row of guarded) {
+    const mayBe = consequencesOf(row.procedure)?.isApart !== undefined || hands.some(({ caseId }) => caseId === row.id)
+    if (mayBe && (await isKeptFrom(ctx, await readShown(ctx, services, row)))) apart.add(row.id)
+  }
+  return apart
+}
+
+/** SQL: does the turn `t` at this office wait for the caller, who may do that there and had no hand in it? */
+export const isFor = ({ account, post }: Context, node: Pick<Node, 'id'>, turn = 't'): RawBuilder<boolean> => {
+  const [may, hands] = [sql`${sql.ref(`${turn}.may`)}`, sql`${sql.ref(`${turn}.hands`)}`]
+  return sql<boolean>`
+    (${may} = any(${permissionsOf(post.role, post.node.id === node.id)}::text[]) and (${hands} = '{}' or not exists (
+      select from platform.account a where a.id = ${account.id} and ${isOneOf({ accounts: hands, subjects: hands })})))`
+}
+
+/** Where a list by day goes on. @throws DomainError INVALID */
+export function decode(cursor: string): [day: string, id: string] {
+  const [day, id] = cursor.split('~')
+  if (isDay(day) && isId(id)) return [day, id]
+  throw wrongCursor()
+}
+
+/** 阿卜杜热合曼·买买提依明 is written with many dots: names are kept and looked for with one, and without blanks between characters. */
+export const withOneDot = (name: string): string =>
+  name
+    .trim()
+    .replaceAll(dotted, '·')
+    .replaceAll(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, '')
+const dotted = new RegExp(`\\s*[${nameDots}]\\s*`, 'g')
+
+/** SQL: a number that was typed, as a condition on `cases.concerned c` or on the case itself; undefined for anything else. */
+function matching({ secrets }: Pick<Services, 'secrets'>, typed: string): RawBuilder<boolean> | undefined {
+  const of = (condition: RawBuilder<unknown>) =>
+    sql<boolean>`exists (select from cases.concerned c where c.county = k.county and c.case_id = k.id and ${condition})`
+  const plain = typed.normalize('NFKC').replaceAll(/[\s-]/g, '').toUpperCase()
+  if (/^\d{17}$/.test(plain)) return sql<boolean>`k.county = ${plain.slice(0, 6)} and k.number = ${plain}`
+  if (/^\d{17}[\dX]$/.test(plain)) return of(sql`c.identity_hash = any(${secrets.lookups('identity', plain)}::bytea[])`)
+  if (/^1\d{10}$/.test(plain)) return of(sql`c.phone_hash = any(${secrets.lookups('phone', plain)}::bytea[])`)
+  return undefined
+}
+
+/** SQL: does the case `k` concern this place, or one within it? */
+function isOfArea(code: string): RawBuilder<unknown> {
+  const stem = prefixOf(code)
+  return stem === code ? sql`k.area_code = ${code}` : sql`starts_with(k.area_code, ${stem})`
+}
+
+const voluntary = procedures.filter((defined) => defined.voluntary).map(({ code }) => code)
+
+/** Cases of an office: those that wait for it, the first due first; all it had a hand in, or what a number counted, the newest first. */
+export async function listOfOffice(
+  ctx: Context,
+  services: Keys,
+  node: Node,
+  { view, month, procedure, system, state, filed, about, area, q, cursor, limit }: QueryOf<typeof listCases>,
+): Promise<ReturnsOf<typeof listCases>> {
+  const [day, id] = cursor === undefined ? [] : decode(cursor)
+  const counts = q !== undefined || view === 'waiting' || view === 'all' ? undefined : countedAs(month ?? dayOf(ctx.now).slice(0, 7))[view]
+  const kinds = proceduresOf(ctx.post.role)
+  const seesNumbers = holds(ctx.post.role, 'read:overview') || (counts !== undefined && holds(ctx.post.role, 'handle:case'))
+  const filters = sql.join(
+    [
+      ...(counts === undefined ? [] : [counts, isCounted]),
+      // A number counts every case: whoever reads the numbers sees that there is one, and of one that is not theirs no more than that.
+      ...(counts !== undefined && seesNumbers
+        ? []
+        : [sql`${itsKind} = any(${kinds.filter((defined) => mayRead(ctx, defined, node)).map(({ code }) => code)}::text[])`]),
+      // Cases of party organisations below are read by whoever looks after them, not by every post at their superior.
+      ...(seesNumbers || (q === undefined && counts === undefined)
+        ? []
+        : [sql`(k.received_by = ${node.id} or k.procedure <> all(${kinds.filter(isOfOrganisation).map(({ code }) => code)}::text[]))`]),
+      sql`(k.procedure <> all(${voluntary}::text[]) or (k.closed_on is null and k.received_by = ${ctx.post.node.id}))`,
+      // Agencies stand below the organisation at the top, which does not therefore find their cases.
+      ...(q === undefined || isAgency(node)
+        ? []
+        : [hadHand(sql`${new Scope(node.path).covers(sql`t.path`)} and t.path not like '%/gov/%'`)]),
+      ...(filed === undefined ? [] : [sql`coalesce(k.filed, to_char(k.opened_on, 'YYYY')) = ${filed}`]),
+      ...(about === undefined ? [] : [sql`k.about_id = ${about}`]),
+      ...(area === undefined ? [] : [isOfArea(area)]),
+      ...(procedure === undefined ? [] : [sql`${procedure} in (k.procedure, ${itsKind})`]),
+      ...(system === undefined ? [] : [sql`${itsKind} = any(${kindsOf(system)}::text[])`]),
+      ...(state === undefined ? [] : [sql`k.state = ${state}`]),
+    ],
+    sql` and `,
+  )
+  const page = { day, id, filters, limit }
+  // These have indexes of their own, and fewer cases than a large office.
+  const isNarrow = about !== undefined || (area !== undefined && !area.endsWith('000'))
+  const rows =
+    q !== undefined
+      ? await found(ctx, services, node, q, page)
+      : counts !== undefined
+        ? await newest(ctx, isCountedFor(node), page)
+        : view === 'waiting'
+          ? await ctx.query(sql<Listed>`
+            select ${columns}, t.due_on as due, t.stands, t.due_at, coalesce(t.due_on, '9999-12-31'::date)::text as key
+            from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
+            where t.node_id = ${node.id} and t.done_on is null and ${isFor(ctx, node)} and ${filters}
+              and not exists (select from cases.turn b where b.county = t.county and b.case_id = t.case_id and b.node_id = t.node_id and b.done_on is null
+                and ${isFor(ctx, node, 'b')} and (coalesce(b.due_at, 'infinity'), b.side, b.id) < (coalesce(t.due_at, 'infinity'), t.side, t.id))
+              and ${day === undefined ? sql`true` : sql`(coalesce(t.due_on, '9999-12-31'::date), t.case_id) > (${day}::date, ${id}::uuid)`}
+            order by coalesce(t.due_on, '9999-12-31'::date), t.case_id limit ${limit + 1}`)
+          : isNarrow
+            ? await newest(ctx, hadHand(sql`t.node_id = ${node.id} and t.first`), page)
+            : await ctx.query(sql<Listed>`
+            select ${columns}, k.due_on as due, t.since::text as key,
+              (select min(b.due_at) from cases.turn b where b.county = k.county and b.case_id = k.id
+                and b.done_on is null and b.stands = k.state and b.due_on = k.due_on) as due_at
+            from cases.turn t ${withCase(filters)} where t.node_id = ${node.id} and t.first
+              and ${day === undefined ? sql`true` : sql`(t.since, t.case_id) < (${day}::date, ${id}::uuid)`}
+            order by t.since desc, t.case_id desc limit ${limit + 1}`)
+  const here = rows.slice(0, limit)
+  const last = rows.length > limit ? here.at(-1) : undefined
+  const acts = holds(ctx.post.role, 'take:case', ctx.post.node.id === node.id)
+  const speaks: Speaks = (_side, member, receivedBy) => acts && member !== undefined && receivedBy === node.id
+  const items = await presented(ctx, services, here, speaks, q === undefined && view === 'waiting')
+  const apart = await apartFrom(ctx, services, here)
+  return {
+    items: here.flatMap(({ receivedBy: first, procedure: code, version }, i) => {
+      const receivedBy = isDepartment(node) ? node.id : first
+      const [row] = items.slice(i, i + 1)
+      if (row === undefined || apart.has(row.id)) return []
+      const reads = counts === undefined || mayRead(ctx, definitionOf(code, version), { id: receivedBy })
+      return [{ ...row, receivedBy, ...(!reads && { name: '', said: {} }) }]
+    }),
+    next: last === undefined ? null : `${last.key}~${last.id}`,
+  }
+}
+
+interface Page {
+  day: string | undefined
+  id: string | undefined
+  filters: RawBuilder<unknown>
+  limit: number
+}
+
+/** Found by what was typed, among the cases that this office or one below it had a hand in; the newest first. */
+async function found(ctx: Context, services: Keys, node: Node, typed: string, page: Page): Promise<Listed[]> {
+  // A number is one, wherever it was asked for. A former one may look like anything.
+  const isOurs = hadHandWithin(node)
+  const numbered = matching(services, typed)
+  const [formerly, others] = await Promise.all([
+    ctx.query(sql<{ id: string }>`select id from cases.case k where former = ${plainFormer(typed)} and ${isOurs}`),
+    numbered === undefined
+      ? findNamed(ctx, node, withOneDot(typed), page, (which) => newest(ctx, which, page))
+      : newest(ctx, sql`${numbered} and ${isOurs}`, page),
+  ])
+  if (numbered !== undefined && formerly.length === 0) return others
+  const ids = [...[...formerly, ...others].map(({ id }) => id), ...(await saying(ctx, services, node, typed, others[page.limit]?.openedOn))]
+  return newest(ctx, sql`k.id = any(${ids}::uuid[])`, page)
+}
+
+/** Answers are sealed, so no index finds their words: this many of the office's newest cases are opened. */
+const mostOpened = 500
+
+/** An agency's older ones are nearly all services, which are found by name and number. */
+const daysOfAgency = 366
+
+/** Ids of cases of this office whose listed answers hold these words. @param from the page is full without those opened before this day */
+async function saying(ctx: Context, services: Keys, node: Node, typed: string, from?: string): Promise<string[]> {
+  const first = isAgency(node) ? addDays(dayOf(ctx.now), -daysOfAgency) : '-infinity'
+  const rows = await ctx.query(sql<Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>>`
+    select k.id, k.county, k.procedure, k.version from cases.turn t ${withCase()}
+    where t.node_id = ${node.id} and t.first and t.since >= greatest(${from ?? null}::date, ${first}::date) order by t.since desc limit ${mostOpened}`)
+  const says = (answer: unknown) => (isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '').includes(typed)
+  return [...(await listedIn(ctx, services, rows))].flatMap(([id, said]) => (Object.values(said).some(says) ? [id] : []))
+}
+
+const newest = (ctx: Context, which: RawBuilder<unknown>, { day, id, filters, limit }: Page): Promise<Listed[]> =>
+  ctx.query(sql<Listed>`
+    select ${columns}, k.due_on as due, k.late, k.opened_on::text as key from cases.case k
+    where ${which} and ${filters} and ${day === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
+    order by k.opened_on desc, k.id desc limit ${limit + 1}`)
+
+/** Who the caller is, as cases know people: a natural person and a member. */
+const selves = ({ account: { personId, subjectId } }: Context): string[] => [personId, subjectId].filter((id) => id !== null)
+
+/** SQL: did the caller ask for the case `k`, or are they named in it? */
+export const isOwn = (ctx: Context): RawBuilder<boolean> =>
+  sql<boolean>`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = any(${selves(ctx)}::uuid[]))`
+
+/** What a person has asked for or is to do, the newest first. */
+export async function listOwn(ctx: Context, services: Keys): Promise<ReturnsOf<typeof listMyCases>> {
+  const rows = await ctx.query(sql<Listed>`
+    select ${columns}, k.due_on as due, '' as key from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
+    where t.person_id = any(${selves(ctx)}::uuid[]) and t.first order by k.opened_on desc, k.id limit 200`)
+  const { subjectId } = ctx.account
+  const speaks: Speaks = (side, member) => side === 'applicant' || (member !== undefined && member === subjectId)
+  return { items: await presented(ctx, services, rows, speaks) }
+}
+
+/** What lists show of the cases of a kind that name these members and stand in one of these states, as far as whoever asks may read them. */
+export async function saidOfMembers(
+  ctx: Context,
+  services: Keys,
+  { procedure, states }: { procedure: string; states: readonly string[] },
+  memberIds: readonly string[],
+): Promise<{ id: string; memberId: string; said: Answers }[]> {
+  const rows = await ctx.query(sql<{ id: string; memberId: string; county: string; procedure: string; version: number }>`
+    select k.id, t.person_id as "memberId", k.county, k.procedure, k.version from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
+    where t.person_id = any(${memberIds}::uuid[]) and t.first and k.procedure = ${procedure} and k.state = any(${states}::text[])`)
+  const said = await listedIn(ctx, services, rows)
+  return rows.flatMap(({ id, memberId }) => (said.has(id) ? [{ id, memberId, said: said.get(id) ?? {} }] : []))
+}
+
+/** Ids of the caller's cases that are not done yet. */
+export async function openCasesOf(ctx: Context): Promise<string[]> {
+  const rows = await ctx.query(sql<{ id: string }>`
+    select k.id from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
+    where t.person_id = any(${selves(ctx)}::uuid[]) and t.first and k.closed_on is null order by k.opened_on desc, k.id limit 20`)
+  return rows.map(({ id }) => id)
+}
+
+/** Ends of the identity numbers of those a person has asked something for: whoever has only their telephone does not know them. */
+export async function endsInCases(ctx: Context, { secrets }: Pick<Services, 'secrets'>, personId: string): Promise<string[]> {
+  const rows = await ctx.query(sql<{ sealed: Buffer }>`
+    select c.identity_sealed as sealed from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id and c.identity_sealed is not null
+    where k.applicant_id = ${personId} order by k.opened_on desc limit 50`)
+  return rows.map(({ sealed }) => secrets.open(sealed).slice(-4))
+}

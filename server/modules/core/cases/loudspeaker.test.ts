@@ -1,0 +1,87 @@
+/**
+ * 村务广播申请 from asking to the 广播单: sent back once and corrected, and with money agreed to by a secretary who did not check it.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { addDays, dayOf } from '#rules'
+import { readPdf } from '../../../test/pdf.ts'
+
+const branch = '甲村党支部'
+let place: OpenTestHouse
+let member: Person
+let recorder: Person
+let secretary: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  const [memberId = ''] = await place.addMembers(branch, 1)
+  member = await place.signIn('MEMBER', branch, { name: '李阿香', memberId })
+  recorder = await place.signIn('RECORDER', branch, { name: '白云芬' })
+  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '杨正林' })
+})
+afterAll(() => place.close())
+
+const tomorrow = addDays(dayOf(new Date()), 1)
+const water = { text: '明天上午停水', day: tomorrow, times: 'MORNING', money: false }
+const levy = { text: '收水费，每户20元', day: tomorrow, times: 'THREE', money: true }
+
+const ask = async (answers: Record<string, unknown>) => {
+  const caseId = randomUUID()
+  await member.call(contract.openMyCase, { params: { caseId }, body: { procedure: 'loudspeaker', version: 1, answers } })
+  return caseId
+}
+const take = async (who: Person, caseId: string, step: string, seen: number, answers?: Record<string, unknown>) => {
+  const entryId = randomUUID()
+  const params = { organisationId: place.node(branch).id, caseId, entryId }
+  await who.call(contract.takeStep, { params, body: { step, seen, answers } })
+  return entryId
+}
+const takeOwn = (caseId: string, step: string, seen: number, answers?: Record<string, unknown>) =>
+  member.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step, seen, answers } })
+
+test('sent back once, corrected, accepted: the member holds the slip', async () => {
+  const caseId = await ask(water)
+  expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('村务广播申请：待审核')
+  await take(recorder, caseId, 'sendBack', 1, { fault: '写明几点停水' })
+  await takeOwn(caseId, 'correct', 2, { ...water, text: '明天上午8点到11点停水' })
+  const { items } = await recorder.call(contract.listCases, { params: { organisationId: place.node(branch).id } })
+  expect(items).toMatchObject([{ id: caseId, name: '李阿香', said: { text: '明天上午8点到11点停水', day: tomorrow } }])
+  const entryId = await take(recorder, caseId, 'accept', 3)
+  expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: 'done' })
+  const slip = await place.house.app.inject({ url: `/api/me/cases/${caseId}/papers/${entryId}`, headers: member.headers })
+  expect(readPdf(slip.rawPayload).text).toMatch(/广播单.*李阿香：.*同意广播.*明天上午8点到11点停水.*■早上一次/s)
+})
+
+// Was: to be announced last week.
+test('nothing is announced on a day that has passed', async () => {
+  const late = { ...water, day: addDays(tomorrow, -2) }
+  const asked = { params: { caseId: randomUUID() }, body: { procedure: 'loudspeaker', version: 1, answers: late } }
+  expect(await member.refusal(contract.openMyCase, asked)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.day' }] })
+  const caseId = await ask(water)
+  await take(recorder, caseId, 'sendBack', 1, { fault: '写明几点停水' })
+  const corrected = { params: { caseId, entryId: randomUUID() }, body: { step: 'correct', seen: 2, answers: late } }
+  expect(await member.refusal(contract.moveMyCase, corrected)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.day' }] })
+})
+
+test('withdrawn before anybody decided', async () => {
+  const caseId = await ask(water)
+  await takeOwn(caseId, 'withdraw', 1)
+  expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: 'withdrawn' })
+})
+
+test('what concerns money is agreed to by a secretary who did not check it', async () => {
+  const caseId = await ask(levy)
+  await take(recorder, caseId, 'accept', 1)
+  expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: null })
+  await expect(take(recorder, caseId, 'agree', 2)).rejects.toThrow('409')
+  await take(secretary, caseId, 'agree', 2)
+  expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: 'done' })
+
+  const own = await ask(levy)
+  await take(secretary, own, 'accept', 1)
+  await expect(take(secretary, own, 'agree', 2)).rejects.toThrow('409')
+  expect(await member.call(contract.getMyCase, { params: { caseId: own } })).toMatchObject({ end: null })
+})

@@ -1,0 +1,70 @@
+/**
+ * docs/new-system.md tells how a procedure is added, by one that really runs. What is printed there is the file itself, and here it lives: asked for on a
+ * phone, found by the branch, answered, on paper.
+ *
+ * Seen to fail: with a word changed in the document.
+ */
+import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getMyCasePaper } from '#contract/core/caseDocuments'
+import * as contract from '#contract/core/cases'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { sql } from '#platform'
+import { dayOf } from '#rules'
+
+const branch = '甲村党支部'
+let place: OpenTestHouse
+let member: Person
+let recorder: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  const [memberId = ''] = await place.addMembers(branch, 1)
+  member = await place.signIn('MEMBER', branch, { name: '李阿香', memberId })
+  recorder = await place.signIn('RECORDER', branch, { name: '白云芬' })
+})
+afterAll(() => place.close())
+
+const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8')
+
+test('the document shows the definition as it is', () => {
+  const [, shown] = /```ts\n([\s\S]*?)```/.exec(read('docs/new-system.md')) ?? []
+  expect(shown).toBe(read('procedures/governance/roomLoan.ts'))
+})
+
+test('a member borrows the room: asked for on the phone, answered by the branch, with a paper', async () => {
+  const caseId = randomUUID()
+  const body = { procedure: 'room-loan', version: 1, answers: { purpose: '春节写春联', usedOn: dayOf(new Date()) } }
+  expect(await member.call(contract.openMyCase, { params: { caseId }, body })).toMatchObject({ waitsFor: [{ name: { zh: branch } }] })
+  const [task] = (await recorder.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.handle')
+  expect(task).toMatchObject({ title: { zh: '借用活动室：待答复' }, note: { zh: expect.stringMatching(/春节写春联 · \d+月\d+日$/) } })
+  const organisationId = place.node(branch).id
+  const { items } = await recorder.call(contract.listCases, { params: { organisationId } })
+  expect(items).toMatchObject([{ id: caseId, said: { purpose: '春节写春联' } }])
+  const entryId = randomUUID()
+  await recorder.call(contract.takeStep, { params: { organisationId, caseId, entryId }, body: { step: 'lend', seen: 1 } })
+  const own = await member.call(contract.getMyCase, { params: { caseId } })
+  expect(own).toMatchObject({ end: 'done', entries: [{}, { by: { zh: '白云芬' }, paper: { zh: '活动室借用单' } }] })
+  const paper = await member.ask(getMyCasePaper, { params: { caseId, entryId } })
+  expect(paper.status).toBe(200)
+})
+
+test('the only officer of a branch who asks for the room is answered by the superior', async () => {
+  const small = '乙村党支部'
+  const [memberId = ''] = await place.addMembers(small, 1)
+  const officer = await place.signIn('BRANCH_SECRETARY', small, { name: '李阿普', memberId })
+  const above = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  const caseId = randomUUID()
+  const body = { procedure: 'room-loan', version: 1, answers: { purpose: '写春联', usedOn: dayOf(new Date()) } }
+  await place.inside((ctx) =>
+    ctx.query(sql`delete from platform.post where node_id = ${place.node(small).id} and account_id <> ${officer.accountId}`),
+  )
+  expect(await officer.call(contract.openMyCase, { params: { caseId }, body })).toMatchObject({ waitsFor: [{ name: { zh: '甲镇党委' } }] })
+  expect((await officer.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.handle')).toEqual([])
+  expect((await above.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('借用活动室：待答复')
+  const step = { params: { organisationId: place.node(small).id, caseId, entryId: randomUUID() }, body: { step: 'lend', seen: 1 } }
+  expect((await officer.refusal(contract.takeStep, step)).detail).toContain('可以办理的是周丽萍')
+  await above.call(contract.takeStep, { ...step, params: { ...step.params, organisationId: place.node('甲镇党委').id } })
+})

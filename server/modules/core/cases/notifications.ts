@@ -1,0 +1,200 @@
+/** Whoever has to act is told, and the applicant whenever something has been decided: one line for an office, however many cases wait there. */
+import { holds, innerRoles, type Permission, type Role, roleNames } from '#contract/roles'
+import { addJob, type Context, type Event, forgetNotices, notify, type Projection, Scope, sql, takeBack } from '#platform'
+import { isOffice, list, stepsAt } from '#procedures'
+import { lateIn, stillWaitedFor } from './workflow/overdue.ts'
+import { definitionOf } from './caseDetail.ts'
+
+interface Moved {
+  county: string
+  id: string
+  number: string
+  procedure: string
+  version: number
+  state: string
+  /** The applicant; else the member for whom it waits, or who is named in it; else whoever wrote it down for an organisation. */
+  accountId: string
+  tells: keyof typeof because
+  organisationId: string | null
+  /** How many entries it had when it came into its state: it may come there again. */
+  arrived: number
+}
+
+const because = {
+  applicant: { zh: '这是您申请的。', en: 'You applied for it.' },
+  owner: { zh: '这件事由您负责。', en: 'You are to see to it.' },
+  named: { zh: '这件事是给您办的。', en: 'It is about you.' },
+  writer: { zh: '这是您写下的。', en: 'You wrote it down.' },
+}
+
+export const tellOffices: Projection = {
+  name: 'cases.tell',
+  listens: [
+    'cases.case.',
+    'agencies.agency.',
+    'organisations.organisation.dissolved',
+    'organisations.organisation.merged',
+    'organisations.organisation.moved',
+  ],
+  async apply(ctx, events) {
+    // Another office answers now, or an organisation has ended: what waits there is looked at soon (workflow/timeouts.ts).
+    const changed = events.filter(({ type }) => !type.startsWith('cases.')).map(({ nodeId }) => nodeId)
+    for (const { type, path } of events) if (type === 'organisations.organisation.moved') await lookBelow(ctx, path)
+    if (changed.length > 0) await lookAgain(ctx, changed)
+    const ids = [...new Set(events.filter(({ type }) => type.startsWith('cases.')).map(({ subjectId }) => subjectId))]
+    const moved = await ctx.query(sql<Moved>`
+      select k.county, k.id, k.number, k.procedure, k.version, k.state, k.organisation_id, who.account_id, who.tells,
+        (select coalesce(max(e.place), 0)::int from cases.entry e where e.county = k.county and e.case_id = k.id and e.state <> k.state) as arrived
+      from cases.case k join lateral (
+        select a.id as account_id, 'applicant' as tells, 1 as n from platform.account a where a.person_id = k.applicant_id and a.closed_at is null
+        union all select a.id, case when t.done_on is null then 'owner' else 'named' end, case when t.done_on is null then 2 else 3 end
+          from cases.turn t join platform.account a on a.subject_id = t.person_id and a.closed_at is null where t.county = k.county and t.case_id = k.id
+        union all select e.account_id, 'writer', 4 from cases.entry e where e.county = k.county and e.case_id = k.id and e.place = 1 and k.applicant_id is null
+        order by n limit 1) who on who.account_id is not null
+      where k.id = any(${ids}::uuid[]) and not k.packed`)
+    await tellApplicants(ctx, moved, events)
+    for (const event of events) if (event.type === 'cases.case.raised') await tellFollowers(ctx, event)
+    const offices = await ctx.query(sql<{ nodeId: string }>`
+      select distinct t.node_id from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
+      where k.id = any(${ids}::uuid[]) and t.node_id is not null`)
+    await tellWaiting(
+      ctx,
+      offices.map(({ nodeId }) => nodeId),
+    )
+  },
+  // What people were told stays told.
+  async reset() {},
+}
+
+/** Steps that the applicant took themselves are no news to them. */
+async function tellApplicants(ctx: Context, moved: readonly Moved[], events: readonly Event[]): Promise<void> {
+  const last = new Map(events.map((event) => [event.subjectId, event]))
+  // Whoever has just acted need not read that it was their turn.
+  await forgetNotices(
+    ctx,
+    moved.flatMap(({ id, accountId }) => (last.get(id)?.accountId === accountId ? [{ accountId, once: `cases.moved:${id}` }] : [])),
+  )
+  await notify(
+    ctx,
+    moved.flatMap(({ id, number, procedure, version, state, accountId, tells, organisationId, arrived }) => {
+      const { words, states, steps } = definitionOf(procedure, version)
+      const event = last.get(id)
+      // What has changed elsewhere is news although the case stands where it stood.
+      const followed = steps[String(event?.data['step'])]
+      const isNews = followed?.to === 'same' && (followed.follows ?? followed.paper) !== undefined
+      const stands = isNews ? followed.words : states[state]?.words
+      if (stands === undefined || event?.accountId === accountId) return []
+      return [
+        {
+          accountId,
+          kind: 'cases.moved',
+          title: { zh: `${words.zh}（尾号${number.slice(-4)}）：${stands.zh}`, en: `${words.en} (…${number.slice(-4)}): ${stands.en}` },
+          body:
+            states[state]?.end !== undefined
+              ? { zh: '已经办结，点开看结果。', en: 'It has ended: open it to see how.' }
+              : isTheirs(procedure, version, state)
+                ? { zh: '现在等您办理，点开就能办。', en: 'It waits for you: open it and go on.' }
+                : { zh: '点开看下一步由谁办、什么时候办完。', en: 'Open it to see who has it now and until when.' },
+          because: because[tells],
+          href: tells === 'writer' ? `/cases/${id}?of=${organisationId}` : `/cases/${id}`,
+          once: `cases.moved:${id}:${isNews ? event?.id : arrived}`,
+          insteadOf: `cases.moved:${id}`,
+        },
+      ]
+    }),
+  )
+}
+
+/** Does a case in this state wait for whoever applied, or was named? */
+function isTheirs(procedure: string, version: number, state: string): boolean {
+  const defined = definitionOf(procedure, version)
+  return stepsAt(defined, state).some(([, { by }]) =>
+    list(by).some((side) => defined.sides[side] !== 'machine' && !isOffice(defined.sides[side])),
+  )
+}
+
+/** Whoever works on cases where they hold their post. */
+const working = roleNames.filter((role) => holds(role, 'take:case', true))
+/** SQL: is the post `p` such a one, today? */
+const isAtWork = sql`p.role = any(${working}::text[]) and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
+const mostCounted = 100
+
+/** Each who holds a post at these offices hears how many cases they may act in; whoever had a hand in one is not waited for. */
+async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<void> {
+  const keyOf = (nodeId: string, role: Role) => `cases.toHandle:${nodeId}:${role}`
+  const [turns, holders] = await Promise.all([
+    ctx.query(sql<{ nodeId: string; may: Permission; hands: string[]; count: number }>`
+      select o.node_id, t.may, t.hands, count(*)::int as count from unnest(${nodeIds}::uuid[]) as o(node_id)
+      cross join lateral (select may, hands from cases.turn where node_id = o.node_id and done_on is null limit ${mostCounted}) t group by 1, 2, 3`),
+    ctx.query(sql<{ nodeId: string; accountId: string; subjectId: string | null; role: Role }>`
+      select distinct p.node_id, a.id as account_id, a.subject_id, p.role from platform.post p join platform.account a on a.id = p.account_id
+      where p.node_id = any(${nodeIds}::uuid[]) and ${isAtWork}`),
+    takeBack(
+      ctx,
+      nodeIds.flatMap((nodeId) => working.map((role) => keyOf(nodeId, role))),
+    ),
+  ])
+  const at = Map.groupBy(turns, ({ nodeId }) => nodeId)
+  const waiting = holders.flatMap(({ nodeId, accountId, subjectId, role }) => {
+    const count = (at.get(nodeId) ?? [])
+      .filter(({ may, hands }) => holds(role, may, true) && !hands.includes(accountId) && !hands.includes(subjectId ?? ''))
+      .reduce((sum, turn) => sum + turn.count, 0)
+    return count === 0 ? [] : [{ nodeId, accountId, role, count }]
+  })
+  await notify(
+    ctx,
+    waiting.map(({ nodeId, accountId, role, count }) => ({
+      accountId,
+      kind: 'cases.toHandle',
+      title: {
+        zh: `有办件等您办理：${count}${count === mostCounted ? '件以上' : '件'}`,
+        en: `Cases that wait for you: ${count}${count === mostCounted ? ' or more' : ''}`,
+      },
+      body: { zh: '最先到期的排在最前面。', en: 'The first due stands first.' },
+      because: { zh: '您在这个单位办理办件。', en: 'You handle cases at this office.' },
+      href: innerRoles.includes(role) ? '/console/' : holds(role, 'read:organisation') ? '/organisation/cases' : '/console/cases',
+      once: keyOf(nodeId, role),
+    })),
+  )
+}
+
+/** Those who follow a case hear who is late in it, in place of what they last heard of it. */
+async function tellFollowers(ctx: Context, { id: eventId, county, subjectId: id }: Event): Promise<void> {
+  const followers = await ctx.query(sql<Pick<Moved, 'number' | 'procedure' | 'version' | 'accountId'> & { nodeId: string; late: string }>`
+    select distinct on (p.account_id) k.number, k.procedure, k.version, p.account_id, t.node_id, l.late
+    from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id and t.follows join platform.post p on p.node_id = t.node_id, ${lateIn(ctx)} l
+    where k.county = ${county} and k.id = ${id} and l.late is not null and ${isAtWork}
+      and not exists (select from cases.turn o where o.county = k.county and o.case_id = k.id and o.node_id = t.node_id and o.done_on is null)`)
+  await notify(
+    ctx,
+    followers.map(({ number, procedure, version, accountId, nodeId, late }) => {
+      const [{ words }, { zh, en }] = [definitionOf(procedure, version), stillWaitedFor(late)]
+      return {
+        accountId,
+        kind: 'cases.moved',
+        title: { zh: `${words.zh}（尾号${number.slice(-4)}）：已超时`, en: `${words.en} (…${number.slice(-4)}): late` },
+        body: { zh: `${zh}。已告知上级，急事请打电话。`, en: `${en}. Those above have been told; ring if it is urgent.` },
+        because: { zh: '您的单位在跟进这件事。', en: 'Your office follows it.' },
+        href: `/cases/${id}?of=${nodeId}`,
+        once: `cases.moved:${id}:${eventId}`,
+        insteadOf: `cases.moved:${id}`,
+      }
+    }),
+  )
+}
+
+/** Open cases of organisations that have another superior now. */
+const lookBelow = (ctx: Context, path: string): Promise<unknown> =>
+  ctx.query(sql`
+    update cases.case set look_on = platform.today()
+    where closed_on is null and received_by in (select id from organisations.organisation o where ${new Scope(path).covers(sql`o.path`)})`)
+
+/** Open cases that wait at offices of the same places. */
+async function lookAgain(ctx: Context, changed: readonly string[]): Promise<void> {
+  await ctx.query(sql`
+    update cases.case k set look_on = platform.today() from cases.turn t
+    where t.county = k.county and t.case_id = k.id and t.done_on is null and k.closed_on is null and t.node_id in (
+      select g.id from agencies.agency g where g.area_code in (select area_code from agencies.agency where id = any(${changed}::uuid[]))
+      union all select unnest(${changed}::uuid[]))`)
+  await addJob(ctx, 'cases.keepTime', {}, { key: 'cases.keepTime' })
+}

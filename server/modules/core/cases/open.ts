@@ -1,0 +1,348 @@
+/** Opening a case, by the person themselves or at a counter for somebody who is there. */
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import type { openMyCase } from '#contract/core/cases'
+import type { BodyOf } from '#contract/operation'
+import { locate } from '#modules/directory/organisations'
+import { type Context, DomainError, type Node, type Services, sql, wrong, inTurn } from '#platform'
+import { assertServed, findPlaces, findServedArea } from '#modules/directory/agencies'
+import { memberOf, rosterOf } from '#modules/directory/members'
+import { keptIn } from '#modules/directory/persons'
+import {
+  after,
+  type Answers,
+  belongsTo,
+  type Carried,
+  chosenIn,
+  type Form,
+  filled,
+  given,
+  isOffice,
+  isOfOrganisation,
+  type Life,
+  membersIn,
+  peopleIn,
+  stateOf,
+} from '#procedures'
+import { dayOf } from '#rules'
+import { newKey } from './storage/answers.ts'
+import { refuseUnlessLocal } from './community.ts'
+import { consequencesOf } from './workflow/stepHooks.ts'
+import { addEntries, move, setConcerned } from './workflow/applyStep.ts'
+import { refuseAmiss, refuseAwayFromCounter } from './workflow/validateStep.ts'
+import { drawNumber, secretOf } from './numbers.ts'
+import { casesOfPerson } from './otherCases.ts'
+import { refuseUnlisted } from './publicCases.ts'
+import { memberOn } from './workflow/parties.ts'
+import { type EntryRow, latest, lifeOf, officesOf, readWhole, type Stored, type Whole } from './caseDetail.ts'
+import { findProcedure } from '#procedures/definitions'
+
+type Opening = BodyOf<typeof openMyCase>
+
+/** What is applied for. @throws DomainError INVALID */
+export function definedIn({ procedure, version }: Pick<Opening, 'procedure' | 'version'>) {
+  const defined = findProcedure(procedure, version)
+  if (defined !== undefined && defined.sealed !== true) return defined
+  throw wrong('INVALID', 'body.procedure', '这件事的办理办法已经更新，请重新打开再填。', 'This procedure has changed; open it again.')
+}
+
+/** The same with its form. @throws DomainError INVALID with the question that is answered wrongly */
+export function formOf({ answers, ...opening }: Opening) {
+  const defined = definedIn(opening)
+  const form = defined.forms[defined.opens.form] ?? {}
+  refuseAmiss(defined, '', form, answers)
+  return { defined, form }
+}
+
+interface New {
+  id: string
+  /** Who opens it, by the sides of the definition. */
+  side: string
+  /** The natural person who asks; null where an organisation does. */
+  applicantId: string | null
+  /** The office that writes it down: a counter, where somebody is served, or the organisation itself. */
+  at: Node | null
+  /** The party organisation to which it belongs; null: the place in the opening. */
+  organisation: Node | null
+  /** A leased one that nothing bears yet; without, one is drawn. */
+  number?: string | undefined
+}
+
+/** @throws DomainError INVALID with the question that is answered wrongly, NO_OFFICE, NOT_ON_ROSTER, ID_TAKEN */
+export async function open(ctx: Context, services: Services, { opening, ...about }: New & { opening: Opening }): Promise<Whole> {
+  const defined = definedIn(opening)
+  const form = defined.forms[defined.opens.form] ?? {}
+  const { organisation, at } = about
+  const today = dayOf(ctx.now)
+  refuseAmiss(defined, about.side, form, opening.answers, today)
+  if (belongsTo(defined) === 'place' && opening.areaCode !== undefined)
+    assertServed(await findServedArea(ctx), opening.areaCode, 'NO_OFFICE')
+  if (at === null) refuseAwayFromCounter(form, opening.answers)
+  if (organisation !== null && defined.local === true) await refuseUnlessLocal(ctx, organisation)
+  if (organisation !== null) await refuseStrangers(ctx, organisation, form, opening.answers)
+  await refuseUnlisted(ctx, services, form, opening.answers, {}, organisation?.id)
+  await refuseSecond(ctx, services, { ...about, defined, openedOn: today }, opening.answers)
+  if (defined.once === 'at a time') await refuseBeside(ctx, defined, organisation, opening.answers)
+  const brought = await consequencesOf(defined.code)?.opens?.(
+    ctx,
+    services,
+    { defined, organisation, areaCode: opening.areaCode, atOffice: at !== null, on: today },
+    given(form, opening.answers),
+  )
+  const answers = filled(form, opening.answers, today, brought)
+  const accountId = ctx.caller.account?.id ?? null
+  const byName = organisation === null ? null : ctx.account.name
+  const now = ctx.now.toISOString()
+  const first = { id: randomUUID(), step: 'open', side: about.side, nodeId: at?.id ?? null, accountId, byName, on: today, at: now, answers }
+  const whole = await begin(ctx, services, { ...about, defined, areaCode: opening.areaCode, secret: opening.secret, rows: [first] })
+  ctx.audit({ operation: at === null ? 'cases.openMyCase' : 'cases.openCase', county: whole.county, subjectId: whole.id, rows: 1 })
+  return whole
+}
+
+/**
+ * What a person may ask for once a year: whoever is named by their number, and where nobody is, whoever asks. The lock keeps two that are sent at once apart.
+ * @throws DomainError INVALID
+ */
+export async function refuseSecond(
+  ctx: Context,
+  { secrets }: Pick<Services, 'secrets'>,
+  { id, defined, applicantId, openedOn }: Pick<Whole, 'id' | 'defined' | 'applicantId' | 'openedOn'>,
+  answers: Answers,
+): Promise<void> {
+  const { code, once, states } = defined
+  const [named] = peopleIn(answers)
+  if (once !== 'year' || (named === undefined && applicantId === null)) return
+  const withdrawn = Object.keys(states).filter((state) => states[state]?.end === 'withdrawn')
+  const year = openedOn.slice(0, 4)
+  if (named !== undefined) {
+    const [field, { identityNumber }] = named
+    await inTurn(ctx, `once ${code} ${secrets.lookup('identity', identityNumber).toString('hex')}`)
+    const thisYear = sql`k.procedure = ${code} and k.id <> ${id} and extract(year from k.opened_on) = ${year}::int and k.state <> all(${withdrawn}::text[])`
+    if ((await casesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
+    const zh = '一年只能申请一次，这个身份证号今年已经申请过。'
+    throw wrong('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
+  }
+  await inTurn(ctx, `once ${code} ${applicantId}`)
+  const before = await ctx.find(sql<{ number: string }>`
+    select number from cases.case where applicant_id = ${applicantId} and procedure = ${code} and opened_on >= ${`${year}-01-01`} and state <> all(${withdrawn}::text[])`)
+  if (before === undefined) return
+  const end = before.number.slice(-4)
+  throw wrong(
+    'INVALID',
+    'body.procedure',
+    `一年只能申请一次，今年已经申请过（尾号${end}）。`,
+    `Once a year, and this year you have (…${end}).`,
+  )
+}
+
+/** One is open already of this organisation, or of the member who is named, about the same thing. @throws DomainError INVALID */
+async function refuseBeside(ctx: Context, { code, words, states }: Whole['defined'], organisation: Node | null, answers: Answers) {
+  const [[field, about] = []] = chosenIn(answers)
+  const whose = organisation?.id ?? membersIn(answers)[0]?.[1].memberId
+  if (about === undefined || whose === undefined) return
+  await inTurn(ctx, `once ${code} ${whose}`)
+  const other = await ctx.find(sql<{ number: string; state: string }>`
+    select number, state from cases.case k where about_id = ${about.entryId} and procedure = ${code} and closed_on is null
+      and (organisation_id = ${whose} or exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = ${whose})) limit 1`)
+  if (other === undefined) return
+  const [end, stands = words] = [other.number.slice(-4), states[other.state]?.words]
+  throw wrong(
+    'INVALID',
+    `body.answers.${field}`,
+    `在${about.name}已经有一件“${words.zh}”（尾号${end}，${stands.zh}）。等它结束了再写新的。`,
+    `There is one with ${about.name} already (…${end}: ${stands.en}). Write a new one once that has ended.`,
+  )
+}
+
+/** A step as it was taken before the case stood here. */
+export type Past = Omit<EntryRow, 'state'>
+
+interface Lived {
+  id: string
+  /** Whose it is, or who opened it for a place; null where it belongs to what was chosen. */
+  organisation: Node | null
+  procedure: string
+  rows: readonly Past[]
+  /** The place it concerns, where it belongs to one. */
+  areaCode?: string | undefined
+}
+
+/** A case that was lived elsewhere, as its steps tell it; the first is the opening. */
+export const openWithPast = (ctx: Context, services: Services, { id, organisation, procedure, rows, areaCode }: Lived): Promise<Whole> => {
+  const defined = findProcedure(procedure)
+  if (defined === undefined) throw new Error(`no procedure ${procedure}`)
+  return begin(ctx, services, {
+    id,
+    side: rows[0]?.side ?? '',
+    applicantId: null,
+    at: belongsTo(defined) === 'chosen' ? null : organisation,
+    organisation: isOfOrganisation(defined) ? organisation : null,
+    defined,
+    areaCode,
+    secret: undefined,
+    rows,
+  })
+}
+
+/** A case that follows from another of the same person: theirs, served at the same counter, and opened by the secret of the same receipt. */
+export async function openFrom(
+  ctx: Context,
+  services: Services,
+  { county, id: fromId, applicantId, areaCode, rows: [first] }: Whole,
+  { id, defined, rows }: Pick<Beginning, 'id' | 'defined' | 'rows'>,
+): Promise<Whole> {
+  const [at = null] = first?.nodeId ? await findPlaces(ctx, [first.nodeId]) : []
+  const { sealed } = await ctx.get(
+    sql<{ sealed: Buffer | null }>`select secret_sealed as sealed from cases.case where county = ${county} and id = ${fromId}`,
+  )
+  const secret = sealed === null ? undefined : services.secrets.open(sealed).split(' ')[1]
+  return begin(ctx, services, { id, side: first?.side ?? '', applicantId, at, organisation: null, defined, areaCode, secret, rows })
+}
+
+/** The refusal of a matter that is decided at a level above the served area. */
+export const decidedAbove = (): DomainError =>
+  wrong(
+    'NO_OFFICE',
+    'body.procedure',
+    '该事项由上级部门审批，本平台暂不受理。请到上级政务服务大厅办理，或拨打12345咨询。',
+    'This is decided at a level above the area that the platform serves. Apply at the service hall of that level, or call 12345.',
+  )
+
+interface Beginning extends New {
+  defined: Whole['defined']
+  areaCode: string | undefined
+  secret: string | undefined
+  rows: readonly Past[]
+}
+
+async function begin(
+  ctx: Context,
+  services: Services,
+  { id, side, applicantId, at, organisation, defined, areaCode: place, secret, rows: past, number: leased }: Beginning,
+): Promise<Whole> {
+  const answers = latest(defined, past)
+  const [[, about] = []] = chosenIn(answers)
+  const [chosen] = belongsTo(defined) === 'chosen' && about !== undefined ? await findPlaces(ctx, [about.organisationId]) : []
+  const owner = organisation ?? chosen
+  // A community's cases are found by their place; other cases are stored with the organisation's members.
+  const own = owner !== undefined && defined.local === true ? await locate(ctx, owner) : owner
+  const areaCode = own === undefined ? place : `${own.county}000000`
+  if (areaCode === undefined) throw wrong('INVALID', 'body.areaCode', '请选择住在哪个乡镇、哪个村。', 'Choose the township or village.')
+  const county = areaCode.slice(0, 6)
+  const organisationId = organisation?.id ?? null
+  const openedOn = past[0]?.on ?? dayOf(ctx.now)
+  const [offices, number] = await Promise.all([
+    officesOf(ctx, defined, { areaCode, organisationId }, answers),
+    leased ?? drawNumber(ctx, county, openedOn),
+  ])
+  const missing = Object.entries(defined.sides).flatMap(([name, office]) =>
+    isOffice(office) && !('whose' in office || 'ifAny' in office) && !offices.has(name) ? [office] : [],
+  )
+  if (offices.size > 0 && missing.some((office) => 'level' in office && ['PREFECTURE', 'PROVINCE'].includes(office.level)))
+    throw decidedAbove()
+  if (missing.length > 0) {
+    const zh = '这个地方还没有办这件事的单位。请选到您所在的乡镇或村。'
+    throw wrong('NO_OFFICE', 'body.areaCode', zh, 'No office does this there. Choose your township or village.')
+  }
+  const { key, sealed } = newKey(services)
+  const { code, version } = defined
+  const [received] = offices.values()
+  const stored: Stored = {
+    county,
+    id,
+    number,
+    procedure: code,
+    version,
+    areaCode,
+    organisationId,
+    receivedBy: received?.id ?? organisationId ?? id,
+    applicantId,
+    openedOn,
+    closedOn: null,
+    keySealed: sealed,
+  }
+  // Whoever stands on a side acts from there.
+  const acted = past.map((row) => ({ at: ctx.now.toISOString(), ...row, nodeId: row.nodeId ?? offices.get(row.side)?.id ?? null }))
+  const rows = lived(defined, acted, county)
+  const whole = { ...stored, defined, key, rows, life: lifeOf(defined, rows, county), offices }
+  const [secretHash = null] = secret === undefined ? [] : secretOf(services, number, secret)
+  const involved = [
+    ...past.slice(1).map((row) => ({ office: offices.get(row.side), as: row.side })),
+    ...[at ?? organisation, received].map((office) => ({ office, as: side })),
+  ]
+  const looking = [...new Map(involved.flatMap(({ office, as }) => (office ? [[office.id, { ...office, as }]] : []))).values()]
+  const named = Object.keys(defined.sides).flatMap((name) => memberOn(whole, name)?.memberId ?? [])
+  await Promise.all([
+    ctx.query(sql`
+      insert into cases.case (county, id, number, procedure, version, state, area_code, organisation_id, received_by, applicant_id, opened_on, key_sealed,
+        secret_sealed, secret_hash)
+      values (${county}, ${id}, ${number}, ${code}, ${version}, ${stateOf(whole.life)}, ${areaCode}, ${organisationId}, ${stored.receivedBy}, ${applicantId}, ${openedOn}, ${sealed},
+        ${secretHash === null ? null : services.secrets.seal(`${number} ${secret}`)}, ${secretHash})`),
+    // Whoever asks or is named may always look, and so may the counter that served them, the organisation to which it belongs, whoever receives it and whoever acted in its past.
+    ctx.query(sql`
+      insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, done_on)
+      select ${county}, gen_random_uuid(), ${id}, t.side, t.node_id, t.path, t.person_id, ${openedOn}, ${openedOn} from (
+        select side, node_id, path, null::uuid as person_id
+        from unnest(${looking.map(({ as }) => as)}::text[], ${looking.map((office) => office.id)}::uuid[], ${looking.map(({ path }) => path)}::text[]) as n(side, node_id, path)
+        union all select ${side}, null, null, unnest(${[...named, ...(applicantId === null ? [] : [applicantId])]}::uuid[])) t`),
+    addEntries(ctx, { county, id, key }, 0, rows),
+    setConcerned(ctx, services, stored, whole.life.answers),
+    ...(applicantId === null ? [] : [keptIn(ctx, applicantId, county)]),
+  ])
+  return move(ctx, services, whole, null, true)
+}
+
+/** Where the case stood after each of these steps. */
+function lived(defined: Whole['defined'], past: readonly Past[], at: string): EntryRow[] {
+  let life: Life = { entries: [], answers: {}, at }
+  return past.map((row) => {
+    const act = { step: row.step, side: row.side, who: row.accountId ?? '', on: row.on }
+    life =
+      row.step === 'open'
+        ? { ...life, answers: row.answers, entries: [{ ...act, state: defined.opens.state }] }
+        : after(defined, life, act, row.answers)
+    return { ...row, state: stateOf(life) }
+  })
+}
+
+/** Whoever is named stands on the roster of the organisation. @throws DomainError NOT_ON_ROSTER */
+export async function refuseStrangers(
+  ctx: Context,
+  organisation: Pick<Node, 'county' | 'id' | 'path'>,
+  form: Form<Carried>,
+  answers: Answers,
+): Promise<void> {
+  const named = membersIn(answers)
+  const roster = named.length === 0 ? [] : await rosterOf(ctx, organisation)
+  for (const [field, { memberId, name }] of named) {
+    if (roster.some((member) => member.memberId === memberId && member.name === name)) continue
+    const filed = form[field]?.onFile === true ? await memberOf(ctx, organisation.county, memberId) : undefined
+    if (filed?.organisationId === organisation.id && filed.name === name) continue
+    const zh = '这不是本支部的党员，请从名单中选择。'
+    throw wrong('NOT_ON_ROSTER', `body.answers.${field}`, zh, 'This is not a member of the branch; choose one from the list.')
+  }
+}
+
+/**
+ * The same case that was opened before under this id, if it is this very one. The table is split by county, so no key keeps two counties from opening a case
+ * under one id: the lock does, and the look-up begins after it is held.
+ * @throws DomainError ID_TAKEN
+ */
+export async function openedBefore(
+  ctx: Context,
+  services: Pick<Services, 'secrets'>,
+  { id, applicantId, opening }: { id: string; applicantId: string | null; opening: Opening },
+): Promise<Whole | undefined> {
+  const [, before] = await Promise.all([
+    inTurn(ctx, `case ${id}`),
+    ctx.find(sql<{ applicantId: string | null; seen: boolean }>`
+      select applicant_id, cases.sees(county, id) as seen from cases.case where id = ${id}`),
+  ])
+  if (before === undefined) return undefined
+  if (!before.seen || before.applicantId !== applicantId) throw new DomainError('ID_TAKEN')
+  const whole = await readWhole(ctx, services, sql`k.id = ${id}`)
+  const form = whole.defined.forms[whole.defined.opens.form] ?? {}
+  const isSame = isDeepStrictEqual(given(form, opening.answers), given(form, whole.rows[0]?.answers ?? {}))
+  if (whole.procedure !== opening.procedure || !isSame) throw new DomainError('ID_TAKEN')
+  return whole
+}

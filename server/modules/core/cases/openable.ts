@@ -1,0 +1,34 @@
+/** What an organisation or an agency writes down itself. Opening and offering ask the same function, so nobody is offered what they would be refused. */
+import { areaOf } from '#modules/directory/agencies'
+import { holds, isAgency } from '#contract/roles'
+import type { Context, Node } from '#platform'
+import { isOffice, isOfOrganisation, list, permissionOf } from '#procedures'
+import { proceduresOf } from '#procedures/definitions'
+import { isLocal } from './community.ts'
+import { consequencesOf } from './workflow/stepHooks.ts'
+import { officesOf, type Whole } from './caseDetail.ts'
+
+/** The side on which the caller opens it there, if any. @param areaCode the place it concerns; undefined where it belongs to an organisation */
+export async function openingSide(ctx: Context, node: Node, defined: Whole['defined'], areaCode?: string): Promise<string | undefined> {
+  const { opens, sides, agencies } = defined
+  if (isOfOrganisation(defined) ? isAgency(node) && agencies !== true : !isAgency(node)) return undefined
+  const allowed = list(opens.by).filter((name) => {
+    const office = sides[name]
+    return isOffice(office) && holds(ctx.post.role, permissionOf(office), ctx.post.node.id === node.id)
+  })
+  if (allowed.length === 0 || areaCode === undefined) return allowed[0]
+  const answering = await officesOf(ctx, defined, { areaCode, organisationId: null }, {})
+  return allowed.find((name) => answering.get(name)?.id === node.id)
+}
+
+/** Codes of all that the caller can open there. */
+export async function listOpenable(ctx: Context, node: Node): Promise<string[]> {
+  const [area, leads] = isAgency(node) ? [await areaOf(ctx, node.id), false] : [undefined, await isLocal(ctx, node)]
+  const codes: string[] = []
+  for (const defined of proceduresOf(ctx.post.role)) {
+    if (defined.sealed === true || (defined.local === true && !leads)) continue
+    if ((await openingSide(ctx, node, defined, isOfOrganisation(defined) ? undefined : area)) === undefined) continue
+    if ((await consequencesOf(defined.code)?.isOffered?.(ctx, node)) !== false) codes.push(defined.code)
+  }
+  return codes
+}

@@ -1,0 +1,89 @@
+/**
+ * 公开承诺, by the member in whatever post they act, and by the branch for those without a phone.
+ *
+ * Seen to fail as it was: refused with NOT_ON_ROSTER to a member who acted as guest or group leader; promised for a day that had passed; and an id used in two
+ * counties answered 404, or opened a second case when both asked at once.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { putGroup } from '#contract/directory/groups'
+import { getProcedure } from '#contract/core/procedures'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type Role } from '#contract/roles'
+import { sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+
+const branch = '甲村党支部'
+const today = dayOf(new Date())
+const yesterday = addDays(today, -1)
+
+let place: OpenTestHouse
+let member: Person
+let farAway: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  member = await memberOf(branch)
+  farAway = await memberOf('丙村党支部')
+})
+afterAll(() => place.close())
+
+async function memberOf(home: string): Promise<Person> {
+  const [memberId = ''] = await place.addMembers(home, 1)
+  return place.signIn('MEMBER', home, { memberId })
+}
+
+const promising = (caseId: string, more: object = {}) => ({
+  params: { caseId },
+  body: { procedure: 'promise', version: 1, answers: { text: '修好村口的路灯', ...more } },
+})
+
+/** The same person in another post. */
+async function alsoAs(role: Role, nodeId: string): Promise<Person> {
+  const id = randomUUID()
+  const post = { id, accountId: member.accountId, role, nodeId, from: '2020-01-01', until: null, grantedBy: null }
+  await place.inside((ctx) => place.house.services.identity.putPost(ctx, post))
+  return member.as(id)
+}
+
+test('what is one’s own is promised and followed in whatever post one acts', async () => {
+  const groupId = randomUUID()
+  const secretary = await place.signIn('BRANCH_SECRETARY', branch)
+  const body = { name: '第一党小组', leaderId: member.memberId, memberIds: [member.memberId] }
+  await secretary.call(putGroup, { params: { organisationId: place.node(branch).id, groupId }, body })
+  for (const post of [await alsoAs('GUEST', place.node('丙村党支部').id), await alsoAs('GROUP_LEADER', groupId)]) {
+    const caseId = randomUUID()
+    expect(await post.call(contract.openMyCase, promising(caseId))).toMatchObject({ organisationId: place.node(branch).id })
+    const follow = { step: 'follow', seen: 1, answers: { note: '灯已买好' } }
+    const { entries } = await post.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: follow })
+    expect(entries).toHaveLength(2)
+  }
+})
+
+test('nobody promises for a day that has passed; the branch may write down later what was promised', async () => {
+  const refused = await member.refusal(contract.openMyCase, promising(randomUUID(), { dueOn: yesterday }))
+  expect(refused).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.dueOn' }] })
+  expect(refused.detail).toContain('“办成日期”已经过去')
+  await member.call(contract.openMyCase, promising(randomUUID(), { dueOn: today }))
+  const recorder = await place.signIn('RECORDER', branch)
+  const [named] = await place.inside((ctx) =>
+    ctx.query(sql<{ memberId: string; name: string }>`
+    select id as "memberId", name from members.member where id = ${member.memberId}`),
+  )
+  const { body } = promising('', { dueOn: yesterday, member: named })
+  await recorder.call(contract.openCase, { params: { organisationId: place.node(branch).id, caseId: randomUUID() }, body })
+  const { forms } = await member.call(getProcedure, { params: { code: 'promise' } })
+  expect(forms['promise']?.['dueOn']).toMatchObject({ notBefore: 'today' })
+})
+
+test('an id is one case in the whole province', async () => {
+  const caseId = randomUUID()
+  await member.call(contract.openMyCase, promising(caseId))
+  expect(await farAway.refusal(contract.openMyCase, promising(caseId))).toMatchObject({ status: 409, code: 'ID_TAKEN' })
+  for (let n = 0; n < 5; n += 1) {
+    const asked = promising(randomUUID())
+    const answers = await Promise.all([member, farAway].map((each) => each.ask(contract.openMyCase, asked)))
+    expect(answers.map(({ status }) => status).toSorted((one, other) => one - other)).toEqual([200, 409])
+  }
+})

@@ -1,0 +1,346 @@
+/** Cases that stand in a state that shows them, and what may be chosen in an answer: entries of registers, and such cases. */
+import { agenciesAbove, agencyId, findPlaces, placeName, searchAgencies } from '#modules/directory/agencies'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { holds, isAgency } from '#contract/roles'
+import type * as contract from '#contract/core/publicCases'
+import { standingNotices } from '#modules/core/exchange'
+import { searchOrganisations, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { type Context, DomainError, isId, leaveToOffice, pageBy, Scope, type Services, sql, wrong } from '#platform'
+import {
+  type Answers,
+  calledIn,
+  type Carried,
+  type Field,
+  filesIn,
+  type Form,
+  isChosen,
+  isOffice,
+  isPerson,
+  list,
+  permissionOf,
+  type Procedure,
+} from '#procedures'
+import { findProcedure, procedures } from '#procedures/definitions'
+import { findOffered, listOffered } from '#modules/directory/registers'
+import { addDays, dayInWords } from '#rules'
+import { isOfPlace } from './community.ts'
+import { finders } from './choiceProviders.ts'
+import { definitionOf, latest, readWhole } from './caseDetail.ts'
+import { decode, listedIn } from './list.ts'
+
+type Keys = Pick<Services, 'secrets'>
+type Shown = ReturnsOf<typeof contract.listShown>['items'][number]
+
+interface Row {
+  id: string
+  county: string
+  procedure: string
+  version: number
+  state: string
+  organisationId: string
+  organisationName: string
+  on: string
+  until: string | null
+  /** Of a notice from the intranet, which stands among the cases. */
+  title: string | null
+}
+
+/** SQL: is the case `k` shown to whoever asks? What was asked about something goes when that is taken back. */
+export const isShown = sql`starts_with(coalesce(current_setting('app.scope', true), ''), k.shown_below)
+  and not exists (select from cases.case a where a.id = k.about_id and a.shown_below is null)`
+const columns = sql`k.id, k.county, k.procedure, k.version, k.state, k.received_by as "organisationId", ${placeName(sql`k.received_by`)} as "organisationName", k.shown_on as "on", k.due_on as until, null as title`
+
+const notice = { code: 'released-notice', words: { zh: '公示', en: 'Public notice' }, state: { zh: '', en: '' } }
+const noticeColumns = sql`n.id, n.county, ${notice.code}::text as procedure, 1 as version, '' as state, n.organisation_id, ${placeName(sql`n.organisation_id`)} as "organisationName", n.from_on as "on", n.until_on as until, n.title`
+
+/** The county itself, its prefecture and the province. */
+export const countiesAbove = (county: string): string[] => [county, `${county.slice(0, 4)}00`, `${county.slice(0, 2)}0000`]
+
+/** What strangers may read: of people their names, no numbers of theirs, and nothing that offices keep to themselves. */
+function told(defined: Procedure<Carried>, answers: Answers): Answers {
+  const open = Object.entries(defined.forms).flatMap(([name, form]) => (defined.inner?.includes(name) === true ? [] : Object.entries(form)))
+  const types = new Map(open.map(([key, { type }]) => [key, type]))
+  return Object.fromEntries(
+    Object.entries(answers).flatMap(([key, value]) => {
+      const type = types.get(key)
+      if (type === undefined || type === 'account' || defined.tells?.includes(key) === false) return []
+      return [[key, isPerson(value) ? { name: value.name, identityNumber: '', phone: '' } : value]]
+    }),
+  )
+}
+
+function present({ state, title, ...row }: Row, answers: Answers): Shown {
+  const { county: _county, ...shown } = row
+  if (title !== null) return { ...shown, words: notice.words, column: notice.words, state: notice.state, name: title, said: {} }
+  const defined = definitionOf(row.procedure, row.version)
+  const listed = new Set(Object.values(defined.forms).flatMap((form) => Object.keys(form).filter((key) => form[key]?.listed === true)))
+  const said = Object.fromEntries(Object.entries(told(defined, answers)).filter(([key]) => listed.has(key)))
+  const [column = defined.words] = Object.values(defined.forms).flatMap((form) =>
+    Object.entries(form).flatMap(([key, { type, options }]) => (type === 'one of' ? (options?.[String(said[key])] ?? []) : [])),
+  )
+  return {
+    ...shown,
+    words: defined.words,
+    column,
+    state: defined.states[state]?.words ?? defined.words,
+    name: calledIn(defined, said),
+    said,
+  }
+}
+
+/** What is said about something else stands beside it, and not among the news. */
+const onTheirOwn = procedures.flatMap(({ code, forms, opens }) =>
+  Object.values(forms[opens.form] ?? {}).some(({ among }) => among !== undefined && 'shown' in among) ? [] : [code],
+)
+
+/** SQL: is the case `k` for everybody, and of this place or one above it? Whoever is signed in on a public screen adds nothing to it. */
+const isPostedAt = (area: string) => sql`k.shown_below = '' and k.county = any(${countiesAbove(area.slice(0, 6))}::text[]) and not exists (
+  select from (select area_code from organisations.organisation where id = k.received_by union all select area_code from agencies.agency where id = k.received_by) p
+  where p.area_code not like '%000000' and p.area_code not in (${area}, ${`${area.slice(0, 9)}000`}))`
+
+const rowsShown = (
+  ctx: Context,
+  { procedure, county, area, postedAt, about, cursor, limit }: QueryOf<typeof contract.listShown>,
+): Promise<Row[]> => {
+  const [day, id] = cursor === undefined ? [] : decode(cursor)
+  const around = county ?? postedAt?.slice(0, 6)
+  return ctx.query(sql<Row>`
+    (select ${columns} from cases.case k
+    where ${isShown} and k.procedure = any(${procedure !== undefined ? [procedure] : about === undefined ? onTheirOwn : procedures.map(({ code }) => code)}::text[])
+      and ${county === undefined ? sql`true` : sql`(k.shown_below <> '' or k.county = any(${countiesAbove(county)}::text[]))`}
+      and ${area === undefined ? sql`true` : isOfPlace(area)}
+      and ${postedAt === undefined ? sql`true` : isPostedAt(postedAt)}
+      and ${about === undefined ? sql`true` : sql`k.about_id = ${about}`}
+      and ${day === undefined ? sql`true` : sql`(k.shown_on, k.id) < (${day}::date, ${id}::uuid)`}
+    order by k.shown_on desc, k.id desc limit ${limit + 1})
+    union all select ${noticeColumns} from ${standingNotices} n
+    where ${(procedure ?? area ?? about) === undefined}
+      and ${around === undefined ? sql`true` : sql`n.county = any(${countiesAbove(around)}::text[])`}
+      and ${day === undefined ? sql`true` : sql`(n.from_on, n.id) < (${day}::date, ${id}::uuid)`}
+    order by "on" desc, id desc limit ${limit + 1}`)
+}
+
+/** Ids of the newest that somebody can read. */
+export const shownTo = async (ctx: Context, query: { limit: number; county?: string }): Promise<string[]> =>
+  (await rowsShown(ctx, query)).slice(0, query.limit).map(({ id }) => id)
+
+/** The newest first. */
+export async function listShown(
+  ctx: Context,
+  services: Keys,
+  query: QueryOf<typeof contract.listShown>,
+): Promise<ReturnsOf<typeof contract.listShown>> {
+  const rows = await rowsShown(ctx, query)
+  const { items, next } = pageBy(rows, query.limit, (last) => `${last.on}~${last.id}`)
+  const said = await listedIn(
+    ctx,
+    services,
+    items.filter(({ title }) => title === null),
+  )
+  return { items: items.map((row) => present(row, said.get(row.id) ?? {})), next }
+}
+
+/** What may be asked or done about a case of this kind. */
+const leadsFrom = ({ caller: { post } }: Context, code: string): ReturnsOf<typeof contract.getShown>['leads'] =>
+  procedures.flatMap((defined) => {
+    const { forms, opens, sides, invites: words = defined.words, area = 'services' } = defined
+    const [field] = Object.entries(forms[opens.form] ?? {}).find(([, { among }]) => among && 'shown' in among && among.shown === code) ?? []
+    if (field === undefined) return []
+    const by = list(opens.by).map((name) => sides[name])
+    const begins = post !== null && by.some((side) => isOffice(side) && holds(post.role, permissionOf(side), true))
+    return [{ procedure: defined.code, words, area, field, own: by.some((side) => !isOffice(side)), begins }]
+  })
+
+/** @throws DomainError NOT_FOUND for what is not shown to whoever asks */
+export async function getShown(ctx: Context, services: Keys, id: string): Promise<ReturnsOf<typeof contract.getShown>> {
+  const { text, ...row } = await ctx.get(sql<Row & { text: string | null }>`
+    select ${columns}, null as text from cases.case k where k.id = ${id} and ${isShown}
+    union all select ${noticeColumns}, n.text from ${standingNotices} n where n.id = ${id} limit 1`)
+  if (text !== null) return { ...present(row, {}), text, forms: {}, leads: [] }
+  const { defined, rows } = await readWhole(ctx, services, sql`k.county = ${row.county} and k.id = ${id}`)
+  const answers = latest(defined, rows)
+  const shown = present(row, answers)
+  const open = told(defined, answers)
+  const forms = Object.entries(defined.forms).map(([name, form]) => [name, answersTo(form, open)] as const)
+  return {
+    ...shown,
+    forms: Object.fromEntries(forms.filter(([, said]) => Object.keys(said).length > 0)),
+    leads: leadsFrom(ctx, defined.code),
+  }
+}
+
+const answersTo = (form: Form<Carried>, answers: Answers): Answers =>
+  Object.fromEntries(Object.entries(answers).filter(([key]) => Object.hasOwn(form, key)))
+
+const fieldIn = (code: string, key: string): Field<Carried> | undefined =>
+  Object.values(findProcedure(code)?.forms ?? {}).flatMap((form) => form[key] ?? [])[0]
+
+/** Only entries in which whoever asks stands under this question, such as their own shifts. */
+const namingIn = (ctx: Context, { naming: key }: { naming?: string }) => (key === undefined ? undefined : { key, name: ctx.account.name })
+
+type Choice = ReturnsOf<typeof contract.listChoices>['items'][number]
+
+/** Places that the caller's post has to do with: its own, those below it, and those above. */
+async function listNear(ctx: Context, q = ''): Promise<Choice[]> {
+  const { post } = ctx.caller
+  if (post === null) return []
+  const { path } = post.node
+  const scope = new Scope(path)
+  const below = isAgency(post.node)
+    ? searchAgencies(ctx, scope, q, 50)
+    : searchOrganisations(ctx, scope, { q, limit: 50 }).then(({ items }) => items)
+  const above = (await agenciesAbove(ctx, path)) ?? trailOf(path, await superiorsOf(ctx, [path])).toReversed()
+  const found = [...(await below), ...above.filter(({ name }) => name.includes(q)).map((place) => ({ ...place, trail: '' }))]
+  // A search tells long names; what is chosen is kept under the everyday one.
+  const places = new Map(
+    (
+      await findPlaces(
+        ctx,
+        found.map(({ id }) => id),
+      )
+    ).map(({ id, name }) => [id, name]),
+  )
+  return found.map(({ id, name, trail }) => ({ entryId: id, name: places.get(id) ?? name, organisationId: id, organisationName: trail }))
+}
+
+/** The same place, if it is one of them. */
+async function findNear(ctx: Context, id: string): Promise<Pick<Choice, 'name' | 'organisationId'> | undefined> {
+  const own = ctx.caller.post?.node.path
+  const [place] = await findPlaces(ctx, [id])
+  const isNear = place !== undefined && own !== undefined && (place.path.startsWith(own) || own.startsWith(place.path))
+  return isNear && !place.ended ? { name: place.name, organisationId: id } : undefined
+}
+
+/** What was chosen in the answers to these questions, each once. */
+function answeredTo(keys: readonly string[], answers: Answers): Choice[] {
+  const chosen = keys.map((key) => answers[key]).filter(isChosen)
+  return [...new Map(chosen.map((one) => [one.entryId, { ...one, organisationName: '' }])).values()]
+}
+
+/** The organisation whose case it is, else that of the caller's post. */
+const askedFrom = async (ctx: Context, organisationId: string | null) =>
+  organisationId === null ? ctx.caller.post?.node : (await findPlaces(ctx, [organisationId]))[0]
+
+/** The station of the place for which the caller last applied, unless they work at an agency. A booking only knows its county. */
+async function homeOf(ctx: Context) {
+  if (ctx.caller.post !== null && isAgency(ctx.caller.post.node)) return undefined
+  const last = await ctx.find(sql<{ areaCode: string }>`
+    select area_code from cases.case where applicant_id = ${ctx.account.personId} and organisation_id is null
+    order by area_code like '%000000', opened_on desc, id limit 1`)
+  return last && (await findPlaces(ctx, [agencyId(last.areaCode)]))[0]
+}
+
+/** @throws DomainError NOT_FOUND where nothing is chosen */
+export async function listChoices(
+  ctx: Context,
+  services: Keys,
+  { code, field }: { code: string; field: string },
+  { county = ctx.caller.post?.node.county, q, caseId }: QueryOf<typeof contract.listChoices>,
+): Promise<ReturnsOf<typeof contract.listChoices>> {
+  const { among } = fieldIn(code, field) ?? {}
+  if (among === undefined) throw new DomainError('NOT_FOUND')
+  const counties = county === undefined ? undefined : countiesAbove(county)
+  if ('register' in among) {
+    const { id, path } = ctx.caller.post?.node ?? {}
+    const home = among.register === 'stations' ? await homeOf(ctx) : undefined
+    const around = home === undefined ? counties : countiesAbove(home.county)
+    // Of somebody who could be anywhere, no station is nearer than another: they type.
+    if (among.register === 'stations' && (around ?? q) === undefined) return { items: [] }
+    const naming = namingIn(ctx, among)
+    if (naming !== undefined && id === undefined) return { items: [] }
+    return {
+      items: await listOffered(ctx, among.register, {
+        counties: q !== undefined && (among.anywhere ?? home) !== undefined ? undefined : around,
+        q,
+        near: home?.path ?? path,
+        of: naming === undefined ? undefined : id,
+        naming,
+      }),
+    }
+  }
+  if ('found' in among || 'answered' in among) {
+    const whole = caseId === undefined ? undefined : await readWhole(ctx, services, sql`k.id = ${caseId} and k.procedure = ${code}`)
+    if ('answered' in among)
+      return { items: answeredTo(among.answered, whole?.life.answers ?? {}).filter(({ name }) => name.includes(q ?? '')) }
+    const from = await askedFrom(ctx, whole?.organisationId ?? null)
+    return { items: (await finders.get(among.found)?.(ctx, { from, answers: whole?.life.answers, q }, services)) ?? [] }
+  }
+  if ('places' in among) return { items: await listNear(ctx, q) }
+  const { items } = await listShown(ctx, services, { procedure: among.shown, county, limit: 100 })
+  const found = items.map(({ id: entryId, name, organisationId, organisationName }) => ({
+    entryId,
+    name,
+    organisationId,
+    organisationName,
+  }))
+  return { items: found.filter(({ name, organisationName }) => `${name} ${organisationName}`.includes(q ?? '')) }
+}
+
+/** What has this id, if it may be chosen. */
+async function findChoice(
+  ctx: Context,
+  services: Keys,
+  among: NonNullable<Field['among']>,
+  id: string,
+  organisationId: string | null,
+  before: Answers,
+) {
+  if ('answered' in among) return answeredTo(among.answered, before).find(({ entryId }) => entryId === id)
+  if ('register' in among) return findOffered(ctx, among.register, id, namingIn(ctx, among))
+  if ('places' in among) return findNear(ctx, id)
+  if ('found' in among)
+    return (await finders.get(among.found)?.(ctx, { from: await askedFrom(ctx, organisationId), answers: before, id }, services))?.[0]
+  const shown = await getShown(ctx, services, id).catch(() => undefined)
+  return shown?.procedure === among.shown ? shown : undefined
+}
+
+/** A day that is said to be that of a shift is one on which it is held. @throws DomainError INVALID */
+function refuseOtherDay(form: Form<Carried>, answers: Answers, shift: string, until: string): void {
+  const key = Object.keys(form).find((one) => form[one]?.dayOf === shift)
+  if (key === undefined || answers[key] === until || answers[key] === addDays(until, -1)) return
+  const { zh, en } = dayInWords(until)
+  throw wrong(
+    'INVALID',
+    `body.answers.${key}`,
+    `这个班到${zh}就交班了，请填它当班的那天。`,
+    `This shift ends on ${en}: give the day on which it is held.`,
+  )
+}
+
+/**
+ * What is chosen is there and open to whoever chooses it, and files are their own.
+ * @param before what was answered earlier: files that stand there already may stay
+ * @param organisationId whose case it is, where it belongs to an organisation
+ * @throws DomainError INVALID at the question
+ */
+export async function refuseUnlisted(
+  ctx: Context,
+  services: Keys,
+  form: Form<Carried>,
+  answers: Answers,
+  before: Answers = {},
+  organisationId: string | null = null,
+): Promise<void> {
+  const held = new Set(filesIn(before).map(({ fileId }) => fileId))
+  for (const [key, { among }] of Object.entries(form)) {
+    const chosen = answers[key]
+    const added = filesIn({ chosen }).flatMap(({ fileId }) => (held.has(fileId) ? [] : [fileId]))
+    if (added.length > 0) {
+      const own = !added.every(isId)
+        ? []
+        : await ctx.query(sql`
+            select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.caller.account?.id ?? null}`)
+      if (own.length < new Set(added).size)
+        throw wrong('INVALID', `body.answers.${key}`, '没有找到这个文件，请重新上传。', 'There is no such file of yours; send it again.')
+      if (form[key]?.pages === true && ctx.caller.post && isAgency(ctx.caller.post.node)) await leaveToOffice(ctx, added)
+    }
+    if (among === undefined || !isChosen(chosen)) continue
+    if (Object.entries(form).some(([other]) => other < key && isChosen(answers[other]) && answers[other].entryId === chosen.entryId))
+      throw wrong('INVALID', `body.answers.${key}`, `“${chosen.name}”已经选过了。`, `“${chosen.name}” has been chosen already.`)
+    const found = isId(chosen.entryId) ? await findChoice(ctx, services, among, chosen.entryId, organisationId, before) : undefined
+    const isTheirs = !('naming' in among) || chosen.organisationId === organisationId
+    if (found !== undefined && 'until' in found && typeof found.until === 'string') refuseOtherDay(form, answers, key, found.until)
+    if (found?.name === chosen.name && found.organisationId === chosen.organisationId && isTheirs) continue
+    throw wrong('INVALID', `body.answers.${key}`, '这一项已经不在列表里，请重新选择。', 'This is no longer in the list; choose again.')
+  }
+}

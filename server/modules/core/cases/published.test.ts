@@ -1,0 +1,157 @@
+/** Given a village with two people who may write, and a county that makes films: three others read each piece before anybody sees it, and it goes off by itself. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { getShown, listShown } from '#contract/core/publicCases'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { addDays, dayOf } from '#rules'
+import { paperOf } from '../../../test/offices.ts'
+
+const [village, town, county] = ['甲村党支部', '甲镇党委', '甲县委']
+let place: OpenTestHouse
+let people: Record<'recorder' | 'secretary' | 'town' | 'county' | 'editor' | 'director' | 'province' | 'member' | 'elsewhere', Person>
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  people = {
+    recorder: await place.signIn('RECORDER', village, { name: '白云芬' }),
+    secretary: await place.signIn('BRANCH_SECRETARY', village, { name: '李阿普' }),
+    town: await place.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' }),
+    county: await place.signIn('ORG_DEPARTMENT', county, { name: '杨志强' }),
+    editor: await place.signIn('ORG_DEPARTMENT', county, { name: '钱编导' }),
+    director: await place.signIn('ORG_DEPARTMENT', county, { name: '孙主任' }),
+    province: await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' }),
+    member: await place.signIn('MEMBER', village, { name: '盘文亮' }),
+    elsewhere: await place.signIn('MEMBER', '丙村党支部', { name: '张绍明' }),
+  }
+})
+afterAll(() => place.close())
+
+type Answers = Record<string, unknown>
+const today = dayOf(new Date())
+const pass = { verdict: 'PASS' }
+
+/** A case of this kind, and its steps: each is found on 今天 by whoever takes it. */
+function story(procedure: string, at: string) {
+  const caseId = randomUUID()
+  let seen = 0
+  const act = (step: string, where: string, answers?: Answers) => ({
+    params: { organisationId: place.node(where).id, caseId, entryId: randomUUID() },
+    body: { step, seen, answers },
+  })
+  return {
+    caseId,
+    /** Its latest paper, such as what hangs on the board. */
+    paper: (who: Person) => paperOf(place, who, caseId, place.node(at).id),
+    async open(who: Person, answers: Answers) {
+      const params = { organisationId: place.node(at).id, caseId }
+      await who.call(contract.openCase, { params, body: { procedure, version: 1, answers } })
+      seen = 1
+    },
+    /** @param waits what stands on 今天; null: nobody waits for it */
+    async take(who: Person, waits: string | null, step: string, answers?: Answers, where = at) {
+      const { items } = await who.call(listMyTasks)
+      if (waits !== null) expect(items.map(({ title }) => title.zh)).toContain(waits)
+      const { state, entries } = await who.call(contract.takeStep, act(step, where, answers))
+      seen = entries.length
+      return state
+    },
+    refusal: async (who: Person, step: string, answers?: Answers, where = at) =>
+      (await who.refusal(contract.takeStep, act(step, where, answers))).code,
+  }
+}
+const titles = async (who: Person, procedure: string) => (await who.call(listShown, { query: { procedure } })).items.map(({ name }) => name)
+
+const inHand = async () => {
+  const asked = { params: { organisationId: place.node(village).id }, query: { view: 'open' as const } }
+  return (await people.secretary.call(contract.listCases, asked)).items.map(({ id }) => id)
+}
+
+const article = {
+  title: '进村路口装了路灯',
+  column: 'VILLAGES',
+  text: '昨天晚上，六盏路灯亮了。'.repeat(200),
+  reach: 'EVERYBODY',
+}
+
+test('an article of a village with two people is read by the secretary, the township and the county, then by everybody', async () => {
+  const { recorder, secretary } = people
+  const told = story('article', village)
+  await told.open(recorder, article)
+  expect(await told.refusal(recorder, 'first', pass)).toBe('SAME_PERSON')
+  expect(await told.take(secretary, '资讯：待初审', 'first', { verdict: 'BACK', fault: '老李家门口那盏写错了' })).toBe('RETURNED')
+  expect(await told.take(recorder, '资讯：待修改', 'correct', article)).toBe('FIRST')
+  expect(await told.take(secretary, '资讯：待初审', 'first', pass)).toBe('SECOND')
+  expect(await told.refusal(secretary, 'second', pass), 'two reviews by one person').toBe('SAME_PERSON')
+  expect(await told.take(people.town, '资讯：待复审', 'second', pass, town)).toBe('FINAL')
+  expect(await titles(place.stranger, 'article')).toEqual([])
+  expect(await inHand()).toEqual([told.caseId])
+  expect(await told.take(people.county, '资讯：待终审', 'final', pass, county)).toBe('SHOWN')
+  expect(await inHand(), 'nobody is waited for').toEqual([])
+  const shown = await place.stranger.call(getShown, { params: { caseId: told.caseId } })
+  expect(shown).toMatchObject({ name: article.title, organisationName: village, forms: { article } })
+  expect(JSON.stringify(shown), 'what reviewers wrote').not.toContain('老李家')
+
+  const poster = await told.paper(secretary)
+  expect(poster).toMatch(/进村路口装了路灯.*六盏路灯亮了.*甲村党支部/s)
+  expect(poster, 'it answers nobody').not.toMatch(/白云芬|通过/)
+
+  expect(await told.take(people.county, null, 'recall', { reason: '是五盏灯', again: true }), 'by a superior, at the village').toBe(
+    'RETURNED',
+  )
+  expect((await place.stranger.refusal(getShown, { params: { caseId: told.caseId } })).status).toBe(404)
+  expect(await titles(place.stranger, 'article')).toEqual([])
+})
+
+test('what is for members is read by those here and below, and ends on its day', async () => {
+  const told = story('article', county)
+  await told.open(people.editor, { ...article, title: '下月集中学习安排', reach: 'BELOW', until: addDays(today, 2) })
+  await told.take(people.county, '资讯：待初审', 'first', pass)
+  await told.take(people.director, '资讯：待复审', 'second', pass)
+  expect(await told.take(people.province, '资讯：待终审', 'final', pass, '省委')).toBe('SHOWN_BELOW')
+  expect(await titles(people.member, 'article')).toEqual(['下月集中学习安排'])
+  for (const other of [place.stranger, people.elsewhere]) expect(await titles(other, 'article')).toEqual([])
+})
+
+const ends = addDays(today, 2)
+const topic = { kind: 'COURSE', languages: ['zh', 'hni'], about: '给种植户讲育苗和采收。' }
+const cut = { minutes: 18, where: 'JP-2026-031', reach: 'EVERYBODY' }
+const rights = { owner: '县农业技术推广站', licence: '授字2026-12号', ends, agreed: true }
+
+/** A film that three people have read; its rights are still to be checked. */
+async function read(title: string) {
+  const { county: maker, editor, director, province } = people
+  const told = story('film', county)
+  await told.open(maker, { ...topic, title })
+  expect(await told.refusal(maker, 'approve', { readyOn: addDays(today, 9) })).toBe('SAME_PERSON')
+  expect(await told.take(director, '党员教育片：选题待审批', 'approve', { readyOn: addDays(today, 9) })).toBe('MAKING')
+  expect(await told.take(maker, '党员教育片：采编中', 'deliver', cut)).toBe('FIRST')
+  expect(await told.take(editor, '党员教育片：待初审', 'first', pass)).toBe('SECOND')
+  expect(await told.take(director, '党员教育片：待复审', 'second', pass)).toBe('FINAL')
+  expect(await told.take(province, '党员教育片：待终审', 'final', pass, '省委')).toBe('RIGHTS')
+  return told
+}
+
+test('a film goes from its topic to the stations, and off by itself when its licence ends', async () => {
+  const { county: maker, editor, director } = people
+  const told = await read('草果怎么种')
+  expect(await told.refusal(maker, 'release', rights), 'its author').toBe('SAME_PERSON')
+  expect(await told.refusal(editor, 'release', { ...rights, agreed: false }), 'somebody has not agreed').toBe('INVALID')
+  expect(await told.take(editor, '党员教育片：待核授权', 'release', rights)).toBe('SHOWN')
+  expect(await told.paper(editor)).toMatch(/播出单.*课程《草果怎么种》.*初审：钱编导；复审：孙主任；终审：王海燕.*授字2026-12号.*甲县委/s)
+  expect(await told.refusal(director, 'renew', { licence: rights.licence, ends: addDays(today, -1) }), 'it has run out').toBe('INVALID')
+  expect(await told.take(director, null, 'renew', { licence: rights.licence, ends: addDays(ends, 1) })).toBe('SHOWN')
+  const other = await read('草果怎么卖')
+  await other.take(editor, '党员教育片：待核授权', 'release', rights)
+  expect((await titles(place.stranger, 'film')).toSorted()).toEqual(['草果怎么卖', '草果怎么种'])
+  const { forms } = await place.stranger.call(getShown, { params: { caseId: told.caseId } })
+  expect(Object.keys(forms), 'neither the licence nor the reviews').toEqual(['topic', 'film'])
+  expect(await other.take(maker, null, 'recall', { reason: '价格过时了', again: false })).toBe('RECALLED')
+
+  await place.passTime(new Date(`${addDays(ends, 1)}T12:00:00+08:00`))
+  expect(await titles(place.stranger, 'film'), 'on its last day').toEqual(['草果怎么种'])
+  await place.passTime(new Date(`${addDays(ends, 2)}T12:00:00+08:00`))
+  expect(await titles(place.stranger, 'film')).toEqual([])
+  expect(await titles(people.member, 'article'), 'the article for members ended on its own day').toEqual([])
+})

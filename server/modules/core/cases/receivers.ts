@@ -1,0 +1,78 @@
+/** What is chosen where a member goes elsewhere (`among: { found }`): a committee anywhere in the province, and a branch of that committee. */
+import { isAgency } from '#contract/roles'
+import { findNode, searchOrganisations, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { type Context, type Node, Scope, sql } from '#platform'
+import { isChosen, membersIn } from '#procedures'
+import type { Finder } from './choiceProviders.ts'
+
+const committeeKinds: readonly string[] = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE', 'LOCAL_COMMITTEE']
+const mostFound = 100
+
+/** May it write and accept letters of introduction? Source: TRF-COMMITTEE. */
+export const transfersMembers = ({ kind }: { kind: string }): boolean => committeeKinds.includes(kind)
+
+/** The nearest committee at or above an organisation. */
+export async function committeeOf(ctx: Context, node: Node): Promise<Node | undefined> {
+  if (transfersMembers(node)) return node
+  const above = trailOf(node.path, await superiorsOf(ctx, [node.path])).findLast(transfersMembers)
+  return above && findNode(ctx, above.id)
+}
+
+interface Listed {
+  id: string
+  name: string
+  kind: string
+  path: string
+}
+
+const listed = sql`select id, short_name as name, kind, path from organisations.organisation o where dissolved_on is null`
+
+/** Those of one's own county; by a name all, and the committee of whichever branch is called so: people know where they go, not who is above it. */
+export const committees: Finder = async (ctx, { from, q = '', id }) => {
+  if (from === undefined || isAgency(from)) return []
+  const province = new Scope(from.path.slice(0, from.path.indexOf('/') + 1))
+  const named = id === undefined && q !== '' ? (await searchOrganisations(ctx, province, { q, limit: 30 })).items : undefined
+  const ids = named?.map((one) => one.id) ?? (id === undefined ? undefined : [id])
+  const rows = await ctx.query(
+    ids === undefined
+      ? sql<Listed>`${listed} and county = ${from.county} and kind = 'GRASSROOTS_COMMITTEE' order by path limit ${mostFound}`
+      : sql<Listed>`${listed} and id = any(${ids}::uuid[]) order by array_position(${ids}::uuid[], id)`,
+  )
+  const superiors = await superiorsOf(
+    ctx,
+    rows.map(({ path }) => path),
+  )
+  const found = rows.flatMap((row) => {
+    const above = transfersMembers(row) ? row : trailOf(row.path, superiors).findLast(transfersMembers)
+    if (above === undefined || (id !== undefined && above !== row)) return []
+    const trail = trailOf(above.path, superiors).slice(1)
+    const reason = above === row ? {} : { reason: { zh: `下辖${row.name}`, en: `above ${row.name}` } }
+    return [
+      {
+        entryId: above.id,
+        name: above.name,
+        organisationId: above.id,
+        organisationName: trail.map(({ name }) => name).join(' › '),
+        ...reason,
+      },
+    ]
+  })
+  return found.filter((one, n) => found.findIndex(({ entryId }) => entryId === one.entryId) === n)
+}
+
+/** Branches that hold members for good, of the committee that was answered or else of that whose case it is; where the member is a guest stands first. */
+export const branches: Finder = async (ctx, { from, answers = {}, q = '', id }) => {
+  const chosen = answers['committee']
+  const committee = isChosen(chosen) ? await findNode(ctx, chosen.entryId) : from
+  if (committee === undefined) return []
+  const [[, member] = []] = membersIn(answers)
+  const isGuest = sql`exists (select from platform.account a join platform.post p on p.account_id = a.id
+    where a.subject_id = ${member?.memberId ?? null}::uuid and p.node_id = o.id and p.role = 'GUEST' and coalesce(p.until_day >= platform.today(), true))`
+  const rows = await ctx.query(sql<{ entryId: string; name: string; organisationId: string; guest: boolean }>`
+    select o.id as "entryId", o.short_name as name, o.id as organisation_id, ${isGuest} as guest from organisations.organisation o
+    where ${new Scope(committee.path).covers(sql`o.path`)} and o.dissolved_on is null and o.kind in ('BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG') and o.id <> ${from?.id ?? null}::uuid
+      and ${id === undefined ? sql`position(${q.toLowerCase()} in o.name || ' ' || o.short_name || ' ' || o.pinyin || ' ' || o.initials) > 0` : sql`o.id = ${id}`}
+    order by guest desc, o.pinyin limit ${mostFound}`)
+  const reason = { zh: '现在就在这里参加活动', en: 'takes part here already' }
+  return rows.map(({ guest, ...branch }) => ({ ...branch, organisationName: '', ...(guest && { reason }) }))
+}

@@ -1,0 +1,272 @@
+/**
+ * Given a branch of ten, its secretary and its recorder: an item of 整改清单 from the list to the verdict, as a case of the branch, and what was kept
+ * in a table of their own before.
+ *
+ * Seen to fail: with the owner let verify, with a definition without `readers`, with reminders by night.
+ */
+import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import pg from 'pg'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { listNotifications } from '#contract/portal/notifications'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { doPortion, sql, transact } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { remindMembers } from './workflow/reminders.ts'
+import { doWhole } from '../../../test/passTime.ts'
+
+const today = dayOf(new Date())
+const year = today.slice(0, 4)
+const branch = '甲村党支部'
+
+let place: OpenTestHouse
+let secretary: Person
+let recorder: Person
+let superior: Person
+let members: Person[]
+let roster: { memberId: string; name: string }[]
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  const ids = await place.addMembers(branch, 10)
+  const names = await place.inside((ctx) => ctx.query(sql<{ id: string; name: string }>`select id, name from members.member`))
+  roster = ids.map((memberId) => ({ memberId, name: names.find(({ id }) => id === memberId)?.name ?? '' }))
+  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: one(0).memberId })
+  recorder = await place.signIn('RECORDER', branch, { name: '白云芬', memberId: one(1).memberId })
+  superior = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '罗书记' })
+  // Whoever wrote the roster holds a post there too.
+  await place.inside((ctx) =>
+    ctx.query(
+      sql`update platform.post set until_day = platform.today() - 1 where role = 'BRANCH_SECRETARY' and account_id <> ${secretary.accountId}`,
+    ),
+  )
+  members = []
+  for (const { memberId, name } of roster) members.push(await place.signIn('MEMBER', branch, { name, memberId }))
+})
+afterAll(() => place.close())
+
+const one = (n: number) => roster[n] ?? { memberId: '', name: '' }
+const member = (n: number): Person => members[n] ?? place.stranger
+const organisationId = () => place.node(branch).id
+const item = (owner: number, more: object = {}) => ({
+  procedure: 'rectification',
+  version: 1,
+  answers: { year, problem: '排班表贴出晚', measure: '每月25日前贴出', owner: one(owner), dueOn: addDays(today, 5), ...more },
+})
+const list = async (by: Person, query: object = {}) =>
+  (await by.call(contract.listCases, { params: { organisationId: organisationId() }, query: { procedure: 'rectification', ...query } }))
+    .items
+const write = async (owner: number, more: object = {}) =>
+  (await recorder.call(contract.openCase, { params: { organisationId: organisationId(), caseId: randomUUID() }, body: item(owner, more) }))
+    .id
+const step = (caseId: string, name: string, answers: Record<string, unknown>) => ({
+  params: { organisationId: organisationId(), caseId, entryId: randomUUID() },
+  body: { step: name, answers, seen: 99 },
+})
+const own = (caseId: string, name: string, answers: Record<string, unknown>) => ({
+  params: { caseId, entryId: randomUUID() },
+  body: { step: name, answers, seen: 99 },
+})
+const asked = async (by: Person) => {
+  await place.catchUp()
+  return (await by.call(listNotifications)).items.filter(({ kind }) => kind === 'cases.toHandle').length
+}
+
+describe('what is put right', () => {
+  test('is done by its owner and verified by another person; what is sent back is open again', async () => {
+    const params = { organisationId: organisationId(), caseId: randomUUID() }
+    const { id } = await recorder.call(contract.openCase, { params, body: item(0) })
+    expect(await recorder.call(contract.openCase, { params, body: item(0) })).toMatchObject({
+      state: 'OPEN',
+      entries: [{ by: { zh: '白云芬' } }],
+    })
+    expect(await recorder.refusal(contract.openCase, { params, body: item(0, { problem: '别的' }) })).toMatchObject({ code: 'ID_TAKEN' })
+    const stranger = item(0, { owner: { memberId: randomUUID(), name: '别人' } })
+    expect(await recorder.refusal(contract.openCase, { params: { ...params, caseId: randomUUID() }, body: stranger })).toMatchObject({
+      code: 'NOT_ON_ROSTER',
+      fields: [{ path: 'body.answers.owner' }],
+    })
+    expect(await member(5).refusal(contract.openMyCase, { params: { caseId: randomUUID() }, body: item(5) })).toMatchObject({ status: 403 })
+    expect(await member(5).refusal(contract.moveMyCase, own(id, 'finish', { done: '办好了' }))).toMatchObject({ status: 404 })
+    expect((await member(0).call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('整改事项：报办结')
+    await member(0).call(contract.moveMyCase, own(id, 'finish', { done: '连续三个月按时' }))
+    expect(await secretary.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({
+      code: 'SAME_PERSON',
+      detail: expect.stringContaining('白云芬') as string,
+    })
+    expect(await asked(recorder)).toBe(1)
+    expect(await asked(secretary), 'it is about themselves').toBe(0)
+    expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('整改事项：待核实')
+    await recorder.call(contract.takeStep, step(id, 'sendBack', { verdict: '还差一户' }))
+    expect(await asked(recorder)).toBe(0)
+
+    await recorder.call(contract.takeStep, step(id, 'finish', { done: '都通知到了' }))
+    expect(await recorder.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({ code: 'SAME_PERSON' })
+    // Nobody is left at the branch, so its superior has it.
+    expect(await asked(superior)).toBe(1)
+    const note = step(id, 'follow', { note: '问过四户' })
+    await recorder.call(contract.takeStep, note)
+    expect((await recorder.call(contract.takeStep, note)).entries).toHaveLength(5)
+    const at = { organisationId: place.node('甲镇党委').id, caseId: id, entryId: randomUUID() }
+    const done = { params: at, body: { step: 'verify', answers: { verdict: '查过，属实' }, seen: 5 } }
+    expect(await superior.call(contract.takeStep, done)).toMatchObject({ end: 'done', stateWords: { zh: '已核实' } })
+  })
+
+  test('is not changed back by a form that was opened before somebody else changed it', async () => {
+    const id = await write(3)
+    const change = (problem: string, seen: number) => {
+      const { params, body } = step(id, 'change', item(3, { problem }).answers)
+      return { params, body: { ...body, seen } }
+    }
+    await secretary.call(contract.takeStep, change('排班表没有贴出', 1))
+    expect(await recorder.refusal(contract.takeStep, change('排班表贴错了', 1))).toMatchObject({ code: 'STALE_VERSION' })
+    expect((await recorder.call(contract.takeStep, change('排班表贴错了', 2))).entries).toHaveLength(3)
+  })
+
+  test('is listed by year, for everybody of the branch and nobody else', async () => {
+    const id = await write(2, { year: '2021', problem: '学习少' })
+    expect(await list(member(9), { view: 'all', filed: '2021' })).toMatchObject([{ id, said: { problem: '学习少', owner: one(2) } }])
+    const other = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
+    expect(await other.refusal(contract.getCase, { params: { organisationId: organisationId(), caseId: id } })).toMatchObject({
+      status: 404,
+    })
+    const elsewhere = { organisationId: place.node('乙村党支部').id, caseId: id }
+    expect(await other.refusal(contract.getCase, { params: elsewhere })).toMatchObject({ status: 404 })
+    expect(await member(9).refusal(contract.takeStep, step(id, 'finish', { done: '好' }))).toMatchObject({ status: 403 })
+  })
+
+  test('a member of the superior does not find it from there', async () => {
+    await write(6)
+    const above = await place.signIn('MEMBER', '甲镇党委')
+    const params = { organisationId: place.node('甲镇党委').id }
+    for (const query of [{ q: one(6).name }, { view: 'open' as const }])
+      expect((await above.call(contract.listCases, { params, query })).items).toEqual([])
+    expect((await superior.call(contract.listCases, { params, query: { q: one(6).name } })).items).toHaveLength(1)
+  })
+
+  test('whoever passed on their own item still does not verify it', async () => {
+    const id = await write(0)
+    await secretary.call(contract.takeStep, step(id, 'change', item(5).answers))
+    await member(5).call(contract.moveMyCase, own(id, 'finish', { done: '好' }))
+    expect(await secretary.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({ code: 'SAME_PERSON' })
+  })
+
+  test('nobody lends themselves the room with a second account', async () => {
+    const caseId = randomUUID()
+    const body = { procedure: 'room-loan', version: 1, answers: { purpose: '写春联', usedOn: today } }
+    await member(0).call(contract.openMyCase, { params: { caseId }, body })
+    expect(await secretary.refusal(contract.takeStep, step(caseId, 'lend', {}))).toMatchObject({ code: 'SAME_PERSON' })
+    await recorder.call(contract.takeStep, step(caseId, 'lend', {}))
+  })
+
+  test('passes to another owner while it is open, with its day', async () => {
+    const id = await write(3)
+    const { answers } = item(4, { dueOn: addDays(today, 9) })
+    const { waitsFor } = await recorder.call(contract.takeStep, step(id, 'change', answers))
+    expect(waitsFor).toMatchObject([{ name: { zh: one(4).name }, due: addDays(today, 9) }])
+    expect(await member(3).refusal(contract.moveMyCase, own(id, 'finish', { done: '好' }))).toMatchObject({ code: 'WRONG_STATE' })
+    await member(4).call(contract.moveMyCase, own(id, 'finish', { done: '好' }))
+    expect(await recorder.refusal(contract.takeStep, step(id, 'change', answers))).toMatchObject({ code: 'WRONG_STATE' })
+  })
+
+  test('reminds its owner before it is due, once at each distance and never by night', async () => {
+    await write(8)
+    await place.catchUp()
+    expect((await member(8).call(listNotifications)).items.map(({ kind }) => kind)).toEqual(['cases.moved'])
+    const remindAt = (moment: string) =>
+      transact(place.house.jobsPool, (ctx) => remindMembers(ctx, place.house.services), { now: new Date(moment) })
+    const told = async () => (await member(8).call(listNotifications)).items.filter(({ kind }) => kind === 'cases.due').length
+    await remindAt(`${today}T22:00:00+08:00`)
+    expect(await told()).toBe(0)
+    await remindAt(`${today}T09:20:00+08:00`)
+    await remindAt(`${today}T14:20:00+08:00`)
+    await remindAt(`${addDays(today, 1)}T09:20:00+08:00`)
+    expect(await told()).toBe(1)
+    await remindAt(`${addDays(today, 4)}T09:20:00+08:00`)
+    expect(await told()).toBe(2)
+  })
+
+  test('comes to the branch when its day has passed, and stays there', async () => {
+    const id = await write(6, { dueOn: today })
+    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    const keepTime = async () => {
+      await doWhole(place.house, 'cases.keepTime')
+    }
+    const late = step(id, 'change', item(6, { year: '2020', dueOn: '2020-12-31' }).answers)
+    await recorder.call(contract.takeStep, late)
+    await keepTime()
+    await keepTime()
+    expect((await list(recorder)).map((row) => row.id)).toContain(id)
+    expect(
+      (await superior.call(contract.listCases, { params: { organisationId: place.node('甲镇党委').id } })).items.map((row) => row.id),
+    ).not.toContain(id)
+  })
+
+  test('of before moves here with every note and day, and so do promises', async () => {
+    const { county, path, id: organisation } = place.node(branch)
+    const [open, verified, promise] = [randomUUID(), randomUUID(), randomUUID()]
+    const migration = (name: string) => readFileSync(new URL(`../../party-life/reviews/migrations/${name}`, import.meta.url), 'utf8')
+    const before = migration('001_reviews.sql').matchAll(/create table reviews\.(?:rectification|promise|follow_up) \([\s\S]*?\n\);/g)
+    const owner = new pg.Client({ connectionString: place.url })
+    await owner.connect()
+    await owner.query([...before].join('\n'))
+    const { memberId, name } = one(7)
+    await owner.query(
+      `insert into reviews.rectification (county, id, organisation_id, path, year, problem, measure, member_id, name, due_on, state, done_on, done_account_id, done_name, done_note,
+         verified_on, verified_name, verified_note)
+       values ($1, $2, $3, $4, '2022', '路灯', '换灯', $5, $6, '2022-09-30', 'OPEN', null, null, '', '', null, '', ''),
+         ($1, $7, $3, $4, '2022', '水管', '换管', $5, $6, '2022-08-31', 'VERIFIED', '2022-08-20', $8, '白云芬', '换好了', '2022-08-25', '李阿普', '看过')`,
+      [county, open, organisation, path, memberId, name, verified, recorder.accountId],
+    )
+    await owner.query(
+      `insert into reviews.promise (county, id, organisation_id, path, year, member_id, name, text, state, closing, closed_on)
+       values ($1, $2, $3, $4, '2022', $5, $6, '巡护两次', 'CLOSED', '去了三次', '2022-12-20')`,
+      [county, promise, organisation, path, memberId, name],
+    )
+    await owner.query(
+      `insert into reviews.follow_up (county, id, path, rectification_id, promise_id, at, by_name, text)
+       values ($1, gen_random_uuid(), $2, $3, null, '2022-08-10T10:00:00+08:00', '白云芬', '管材已到'),
+         ($1, gen_random_uuid(), $2, null, $4, '2022-10-10T10:00:00+08:00', '白云芬', '去了一次')`,
+      [county, path, verified, promise],
+    )
+    await owner.query(migration('005_cases.sql'))
+    const { rows } = await owner.query<{ payload: Record<string, unknown> }>(
+      `select payload from graphile_worker._private_jobs where key like 'cases.openPast:%'`,
+    )
+    await owner.end()
+    expect(rows).toHaveLength(3)
+    // A job that was done and not written off is done again.
+    for (const { payload } of [...rows, ...rows])
+      for (const job of place.house.jobs) if (job.name === 'cases.openPast') await doPortion(place.house.jobsPool, job, payload)
+    expect((await list(recorder, { view: 'all', filed: '2022' })).map(({ id }) => id).toSorted()).toEqual([open, verified].toSorted())
+    const lifeOf = async (caseId: string) => {
+      const whole = await recorder.call(contract.getCase, { params: { organisationId: organisation, caseId } })
+      return [
+        whole.end,
+        ...whole.entries.map(({ step: taken, on, by, answers }) => [
+          taken,
+          on,
+          by.zh,
+          Object.values(answers).find((said) => typeof said === 'string'),
+        ]),
+      ]
+    }
+    expect(await lifeOf(verified)).toEqual([
+      'done',
+      ['open', '2022-08-10', '', '2022'],
+      ['follow', '2022-08-10', '白云芬', '管材已到'],
+      ['finish', '2022-08-20', '白云芬', '换好了'],
+      ['verify', '2022-08-25', '李阿普', '看过'],
+    ])
+    expect(await lifeOf(promise)).toEqual([
+      'done',
+      ['open', '2022-01-01', name, '巡护两次'],
+      ['follow', '2022-10-10', '白云芬', '去了一次'],
+      ['close', '2022-12-20', '', '去了三次'],
+    ])
+    expect(await list(member(7), { view: 'all', procedure: 'promise', filed: '2022' })).toMatchObject([{ id: promise, name }])
+    await member(7).call(contract.moveMyCase, own(open, 'finish', { done: '换了' }))
+  })
+})

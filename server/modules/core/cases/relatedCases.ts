@@ -1,0 +1,88 @@
+/** What another case means for those about it, such as a class for those who enrol: how many have a place, and what follows when it changes or is over. */
+import { addJob, type Context, DomainError, type Event, hashOf, idOf, type Job, type Projection, type Services, sql } from '#platform'
+import { list, membersIn, partsOf } from '#procedures'
+import { procedures } from '#procedures/definitions'
+import { moveByItself } from './workflow/applyStep.ts'
+import { chosenBy, readWhole, type Whole } from './caseDetail.ts'
+
+type Keys = Pick<Services, 'secrets'>
+
+/**
+ * Places are given one after another, so that two people never get the last one, and nobody two. Whoever can be given one at any time stands on the waiting
+ * list, and comes before whoever has just asked. @throws DomainError WRONG_STATE
+ */
+export async function refuseFull(ctx: Context, services: Keys, whole: Whole, step: string): Promise<void> {
+  const { steps, states } = whole.defined
+  const { room, to, anytime } = steps[step] ?? {}
+  if (room === undefined) return
+  const moveUp =
+    anytime === true ? undefined : Object.values(steps).find((other) => other.anytime && other.room === room && other.to === to)
+  const queue = list(moveUp?.from ?? [])
+  const { field, name } = partsOf(room)
+  const about = await chosenBy(ctx, services, whole.life.answers, field, true)
+  if (about === undefined) return
+  const places = Number(about.life.answers[name])
+  const members = membersIn(whole.life.answers).map(([, { memberId }]) => memberId)
+  const { taken, twice, waiting } = await ctx.get(sql<{ taken: number; twice: boolean; waiting: number }>`
+    select count(*) filter (where k.state = ${to})::int as taken, count(*) filter (where k.state <> ${to})::int as waiting,
+      coalesce(bool_or(k.state = ${to} and exists (
+        select from cases.concerned c where c.county = k.county and c.case_id = k.id and c.member_id = any(${members}::uuid[]))), false) as twice
+    from cases.case k where k.about_id = ${about.id} and k.procedure = ${whole.procedure} and k.state = any(${[to, ...queue]}::text[])`)
+  const waits = states[queue[0] ?? '']?.words
+  const sentence =
+    about.closedOn !== null
+      ? { zh: '它已经结束或取消了。', en: 'It is over, or was called off.' }
+      : twice
+        ? { zh: '这个人已经有名额了，是重复报名。', en: 'This person has a place already, and was enrolled twice.' }
+        : taken >= places
+          ? { zh: `一共${places}个名额，已经满了。`, en: `All ${places} places are taken.` }
+          : waiting > 0
+            ? {
+                zh: `还有${waiting}件是“${waits?.zh}”，请先给它们办“${moveUp?.words.zh}”。`,
+                en: `${waiting} stand at “${waits?.en}”, and come first: do “${moveUp?.words.en}” there.`,
+              }
+            : undefined
+  if (sentence !== undefined) throw new DomainError('WRONG_STATE', { sentence })
+}
+
+/** Steps that follow from steps of another kind of case. */
+const followers = procedures.flatMap(({ code, forms, steps }) =>
+  Object.entries(steps).flatMap(([step, { follows }]) => {
+    if (follows === undefined) return []
+    const { field, name } = partsOf(follows)
+    const { among } = Object.values(forms).find((form) => Object.hasOwn(form, field))?.[field] ?? {}
+    return among !== undefined && 'shown' in among ? [{ procedure: code, step, cause: `${among.shown} ${name}` }] : []
+  }),
+)
+
+/** One job for each case about it: a class may have hundreds, and whoever calls it off does not wait for them. */
+export const tellFollowers: Projection = {
+  name: 'cases.follow',
+  listens: ['cases.case.moved'],
+  async apply(ctx, events) {
+    for (const event of events) await followFrom(ctx, event)
+  },
+  // What has followed stays.
+  async reset() {},
+  refills: true,
+}
+
+async function followFrom(ctx: Context, { id: eventId, subjectId, data }: Event): Promise<void> {
+  const own = followers.filter(({ cause }) => cause === `${String(data['procedure'])} ${String(data['step'])}`)
+  if (own.length === 0) return
+  const cases = await ctx.query(sql<{ county: string; id: string; procedure: string }>`
+    select county, id, procedure from cases.case
+    where about_id = ${subjectId} and closed_on is null and procedure = any(${own.map(({ procedure }) => procedure)}::text[])`)
+  for (const { county, id, procedure } of cases)
+    for (const { step } of own.filter((follower) => follower.procedure === procedure))
+      await addJob(ctx, 'cases.follow', { county, id, step, entryId: idOf(hashOf([eventId, id, step])) })
+}
+
+export const follow = (services: Services): Job => ({
+  name: 'cases.follow',
+  async work(ctx, payload) {
+    const { county, id, step, entryId } = payload as { county: string; id: string; step: string; entryId: string }
+    const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    if (!whole.rows.some((row) => row.id === entryId)) await moveByItself(ctx, services, whole, step, entryId)
+  },
+})

@@ -1,0 +1,86 @@
+/** 报材料: a request stands on 今天 of each unit that it is addressed to, each time it is due, until they have reported or are excused. */
+import { findPlaces, reachOf } from '#modules/directory/agencies'
+import { type Context, type Node, type Services, sql, type Task } from '#platform'
+import type { Answers } from '#procedures'
+import { addDays, dayOf, daysFrom } from '#rules'
+import { listedIn } from '../list.ts'
+import { dueFor, isAddressed } from './requests.ts'
+import { isShown } from '../publicCases.ts'
+import { definitionOf } from '../caseDetail.ts'
+
+interface Standing {
+  id: string
+  county: string
+  procedure: string
+  version: number
+  askerId: string
+  shownOn: string
+  /** When this unit reported last. */
+  reportedOn: string | null
+}
+
+/** Of the requests that stand above a unit, so many are looked at. */
+const mostLooked = 200
+
+/**
+ * The time it is due that today belongs to, and since when. A report counts for the due day that is nearest: so one that is a little late does not count for the
+ * next, and what was missed does not pile up.
+ */
+function roundOf({ firstOn, every, times }: Answers, shownOn: string, today: string): { since: string; due: string | null } {
+  if (typeof firstOn !== 'string') return { since: shownOn, due: null }
+  let [since, due] = [shownOn, firstOn]
+  for (let n = 1; n < Number(times); n += 1) {
+    const next = dueFor(firstOn, every, n)
+    const halfway = addDays(due, Math.ceil(daysFrom(due, next) / 2))
+    if (today < halfway) break
+    since = halfway > shownOn ? halfway : shownOn
+    due = next
+  }
+  return { since, due }
+}
+
+/** What this organisation or agency has still to report. @param postId in which post */
+export async function owedBy(
+  ctx: Context,
+  keys: Pick<Services, 'secrets'>,
+  { id, path }: Pick<Node, 'id' | 'path'>,
+  postId: string,
+): Promise<Task[]> {
+  const rows = await ctx.query(sql<Standing>`
+    select k.id, k.county, k.procedure, k.version, k.received_by as "askerId", k.shown_on,
+      (select max(a.opened_on) from cases.case a where a.about_id = k.id and a.procedure = 'info-answer' and a.organisation_id = ${id}) as reported_on
+    from cases.case k
+    where k.procedure = 'info-request' and k.shown_below not in ('', ${reachOf(path)}) and ${isShown}
+      and not exists (select from cases.case a join cases.turn t on t.county = a.county and t.case_id = a.id
+        where a.about_id = k.id and a.procedure = 'info-objection' and a.state = 'EXCUSED' and t.node_id = ${id})
+    order by k.shown_on desc, k.id desc limit ${mostLooked}`)
+  if (rows.length === 0) return []
+  const [said, askers] = await Promise.all([
+    listedIn(ctx, keys, rows, ['level', 'only', 'every', 'firstOn', 'times']),
+    findPlaces(ctx, [...new Set(rows.map(({ askerId }) => askerId))]),
+  ])
+  const { code, words, area } = definitionOf('info-answer', 1)
+  const found = await Promise.all(
+    rows.map(async ({ id: requestId, askerId, shownOn, reportedOn }): Promise<Task[]> => {
+      const [answers = {}, asker] = [said.get(requestId), askers.find((each) => each.id === askerId)]
+      const { since, due } = roundOf(answers, shownOn, dayOf(ctx.now))
+      if (asker === undefined || (reportedOn !== null && reportedOn >= since) || !(await isAddressed(ctx, asker, answers, id))) return []
+      const { rest, every, dueBy } = answers as Partial<Record<string, string>>
+      const note = every === 'ONCE' ? asker.name : `${asker.name} · ${dueBy}`
+      return [
+        {
+          key: `cases owed ${requestId} ${postId}`,
+          kind: 'cases.owed',
+          title: { zh: `${words.zh}：${rest}`, en: `${words.en}: ${rest}` },
+          note: { zh: note, en: note },
+          act: words,
+          href: `/services/${code}/apply?of=${id}&about=${requestId}&area=${area}`,
+          postId,
+          since,
+          due,
+        },
+      ]
+    }),
+  )
+  return found.flat()
+}

@@ -1,0 +1,124 @@
+/** 向下级要材料: whom a request is addressed to and on which days it is due. Its price and the tasks of those below (dueSubmissions.ts) are both read from this. */
+import { findPlaces, reachOf } from '#modules/directory/agencies'
+import { isAgency } from '#contract/roles'
+import { type Context, type Node, type RawBuilder, Scope, sql, wrong } from '#platform'
+import { type Answers, isChosen, stateOf, timeOf } from '#procedures'
+import { addDays, addMonths, dayInWords } from '#rules'
+import { leadsPlace } from '../community.ts'
+import type { Consequences } from '../workflow/stepHooks.ts'
+import { compared } from './duplicateRequests.ts'
+import { letLook } from '../workflow/takeStep.ts'
+import { chosenBy } from '../caseDetail.ts'
+
+type Asker = Pick<Node, 'id' | 'path' | 'kind'>
+
+/** SQL: which organisations or agencies `o` are of each level. A department asks the same department of prefectures and counties, a government their governments. */
+function levelsOf(asker: Asker): Partial<Record<string, RawBuilder<unknown>>> {
+  const department = asker.path.slice(reachOf(asker.path).length)
+  const [governs, leads] = isAgency(asker)
+    ? [sql`o.kind = ${asker.kind} and o.path like ${`%/${department}`}`, sql`true`]
+    : [sql`o.kind = 'LOCAL_COMMITTEE'`, leadsPlace]
+  return {
+    PREFECTURE: sql`${governs} and o.county like '%00'`,
+    COUNTY: sql`${governs} and o.county not like '%00'`,
+    TOWNSHIP: sql`${leads} and o.area_code like '%000' and o.area_code not like '%000000'`,
+    VILLAGE: sql`${leads} and o.area_code not like '%000'`,
+    /** No answer: it asks whether anybody is below at all. */
+    ANY: sql`true`,
+    BRANCH: sql`o.kind in ('BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG')`,
+  }
+}
+
+const namesIn = ({ only }: Answers): string[] => (typeof only === 'string' ? only.split(/[、,，;；\s]+/).filter(Boolean) : [])
+
+/** SQL: `id`, `name` and `path` of the units that are to report. A request that names no level is for those directly below. */
+function addressees(asker: Asker, answers: Answers): RawBuilder<unknown> {
+  const [table, name, ended] = isAgency(asker)
+    ? [sql`agencies.agency`, sql`o.name`, sql`o.closed_on`]
+    : [sql`organisations.organisation`, sql`o.short_name`, sql`o.dissolved_on`]
+  const names = namesIn(answers)
+  return sql`
+    select o.id, ${name} as name, o.path from ${table} o
+    where ${new Scope(reachOf(asker.path)).covers(sql`o.path`)} and o.id <> ${asker.id} and ${ended} is null
+      and ${levelsOf(asker)[String(answers['level'])] ?? sql`o.parent_id = ${asker.id}`}
+      and ${names.length === 0 ? sql`true` : sql`${name} ^@ any(${names}::text[])`}`
+}
+
+export const isAddressed = async (ctx: Context, asker: Asker, answers: Answers, unitId: string): Promise<boolean> =>
+  (await ctx.find(sql`select from (${addressees(asker, answers)}) a where a.id = ${unitId}`)) !== undefined
+
+const monthsApart: Partial<Record<string, number>> = { MONTH: 1, QUARTER: 3, YEAR: 12 }
+
+/** The day on which it is due for the n-th time, the first being 0. */
+export const dueFor = (firstOn: string, every: unknown, n: number): string =>
+  every === 'WEEK' ? addDays(firstOn, 7 * n) : addMonths(firstOn, n * (monthsApart[String(every)] ?? 0))
+
+/** 每周五, 每月5日. */
+function dueInWords(firstOn: string, every: unknown): string {
+  const date = Number(firstOn.slice(8))
+  const day = date === 31 ? '最后一天' : `${date}日`
+  if (every === 'WEEK') return `每周${'日一二三四五六'.charAt(new Date(firstOn).getUTCDay())}`
+  if (every === 'MONTH') return `每月${day}`
+  if (every === 'QUARTER') return `每季度第${((Number(firstOn.slice(5, 7)) - 1) % 3) + 1}个月${day}`
+  return `${every === 'YEAR' ? '每年' : `${firstOn.slice(0, 4)}年`}${dayInWords(firstOn).zh}`
+}
+
+const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.answers.${key}`, zh, en)
+
+/** Who reports, and how many they are. @throws DomainError INVALID where nobody would, or a name does not mean one unit */
+async function counted(ctx: Context, asker: Asker, said: Answers): Promise<Answers> {
+  const all = addressees(asker, said)
+  const [unclear] = await ctx.query(sql<{ name: string; units: number }>`
+    select n.name, count(a.id)::int as units from unnest(${namesIn(said)}::text[]) n(name) left join (${all}) a on a.name ^@ n.name
+    group by n.name having count(a.id) <> 1 limit 1`)
+  if (unclear?.units === 0) throw amiss('only', `这一级里没有“${unclear.name}”。`, `There is no “${unclear.name}” at this level.`)
+  if (unclear !== undefined)
+    throw amiss(
+      'only',
+      `这一级有${unclear.units}个“${unclear.name}”，请写全名；同名的请它们的上级去要。`,
+      `${unclear.units} are called “${unclear.name}”: give the whole name, or let their own superior ask.`,
+    )
+  const first = await ctx.query(sql<{ name: string; units: number }>`
+    select name, count(*) over ()::int as units from (${all}) a order by path limit ${Math.max(1, namesIn(said).length)}`)
+  const units = first[0]?.units
+  if (units === undefined) throw amiss('level', '本单位下面没有这一级，请另选。', 'There are no such units below; choose others.')
+  return { units, whom: `${first.map(({ name }) => name).join('、')}${units > first.length ? `等${units}个单位` : ''}` }
+}
+
+export const ofRequests: Partial<Consequences> = {
+  isOffered: async (ctx, asker) => (await ctx.find(sql`${addressees(asker, { level: 'ANY' })} limit 1`)) !== undefined,
+  async opens(ctx, _services, { organisation, on }, said) {
+    const { firstOn, every, until } = said
+    if (organisation === null || typeof firstOn !== 'string') return {}
+    const { n, unit } = timeOf('DATA-BURDEN.longest', { on, at: organisation.county })
+    const ends = addDays(unit === 'months' ? addMonths(on, n) : addDays(on, n), -1)
+    if (firstOn > ends) throw amiss('firstOn', `最迟只能要到${ends}，以后的到时候再提。`, `${ends} at the latest; ask for later ones then.`)
+    const last = String(until) < ends ? String(until) : ends
+    let times = 1
+    if (every !== 'ONCE') while (dueFor(firstOn, every, times) <= last) times += 1
+    return { ...(await counted(ctx, organisation, said)), dueBy: dueInWords(firstOn, every), times }
+  },
+  async brings(_ctx, { life }, step) {
+    const { rest } = life.answers
+    return step === 'sort' && typeof rest === 'string' ? compared(rest) : {}
+  },
+}
+
+export const ofObjections: Partial<Consequences> = {
+  /** The unit to be excused is that of the post in which somebody objects. */
+  async opens(ctx, services, _at, said) {
+    if (said['own'] !== true) return {}
+    const unit = ctx.caller.post?.node
+    const request = await chosenBy(ctx, services, said, 'request')
+    const [asker] = await findPlaces(ctx, request === undefined ? [] : [request.receivedBy])
+    if (unit && request && asker && (await isAddressed(ctx, asker, request.life.answers, unit.id)))
+      return { place: { entryId: unit.id, name: unit.name, organisationId: unit.id } }
+    throw amiss('own', `这一项本来就不用${unit?.name ?? '您这里'}报。`, 'Your unit is not asked for this anyway.')
+  },
+  /** A unit that is excused may read why; by that dueSubmissions.ts knows it. */
+  async moved(ctx, _services, whole) {
+    const { place } = whole.life.answers
+    if (stateOf(whole.life) !== 'EXCUSED' || !isChosen(place)) return
+    for (const unit of await findPlaces(ctx, [place.entryId])) await letLook(ctx, whole, unit)
+  },
+}

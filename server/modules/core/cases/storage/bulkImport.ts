@@ -1,0 +1,122 @@
+/** Closed cases by the hundred, written as packing would have left them, and taken away again. No step is taken and no event made, so nothing follows from them. */
+import { randomUUID } from 'node:crypto'
+import { type Context, type Node, type RawBuilder, type Services, sql } from '#platform'
+import type { Person } from '#procedures'
+import { newKey } from './answers.ts'
+import { withOneDot } from '../list.ts'
+import { anyNumber } from '../numbers.ts'
+import { type EntryRow, sealPacked } from './packed.ts'
+
+export interface Closed {
+  /** The number it bore. */
+  former: string
+  procedure: string
+  version: number
+  areaCode: string
+  openedOn: string
+  closedOn: string
+  state: string
+  /** The identity number may be empty. Nobody's account is joined to the case by it. */
+  applicant: Omit<Person, 'phone'>
+  rows: readonly EntryRow[]
+}
+
+/**
+ * An office may begin with no case and have 50,000 a minute later. A plan kept from the empty table checks each foreign key by reading the whole county, until
+ * PostgreSQL next takes statistics.
+ */
+const planAnew = (ctx: Context) => ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
+
+/** They are cases of this office alone. @param aboutId what they came with, by which they are taken away */
+export async function bringIn(
+  ctx: Context,
+  services: Pick<Services, 'secrets'>,
+  office: Pick<Node, 'id' | 'path'>,
+  aboutId: string,
+  closed: readonly Closed[],
+): Promise<void> {
+  const { secrets } = services
+  const all = closed.map((one) => ({ ...one, ...newKey(services), id: randomUUID(), county: one.areaCode.slice(0, 6) }))
+  type One = (typeof all)[number]
+  const columns = (some: readonly One[], ...each: [type: string, value: (one: One) => unknown][]): RawBuilder<unknown> => sql`
+    unnest(${some.map(({ county }) => county)}::text[], ${some.map(({ id }) => id)}::uuid[],
+      ${sql.join(each.map(([type, value]) => sql`${some.map(value)}::${sql.raw(type)}[]`))})`
+  await planAnew(ctx)
+  // Whoever draws a number that is taken draws again.
+  for (let left = all; left.length > 0;) {
+    const written = await ctx.query(sql<{ id: string }>`
+      insert into cases.case (county, id, number, former, procedure, version, state, area_code, opened_on, closed_on, entries, key_sealed, received_by, about_id, packed)
+      select c.*, ${office.id}, ${aboutId}, true from ${columns(
+        left,
+        ['text', ({ county, openedOn }) => anyNumber(county, openedOn)],
+        ['text', ({ former }) => former],
+        ['text', ({ procedure }) => procedure],
+        ['int', ({ version }) => version],
+        ['text', ({ state }) => state],
+        ['text', ({ areaCode }) => areaCode],
+        ['date', ({ openedOn }) => openedOn],
+        ['date', ({ closedOn }) => closedOn],
+        ['int', ({ rows }) => rows.length],
+        ['bytea', ({ sealed }) => sealed],
+      )} c on conflict (county, number) do nothing returning id`)
+    const numbered = new Set(written.map(({ id }) => id))
+    left = left.filter(({ id }) => !numbered.has(id))
+  }
+  // The turn comes first: by it the walls let the office write the rest.
+  await ctx.query(sql`
+    insert into cases.turn (county, case_id, since, done_on, side, id, node_id, path)
+    select t.*, gen_random_uuid(), ${office.id}, ${office.path}
+    from ${columns(all, ['date', ({ openedOn }) => openedOn], ['date', ({ closedOn }) => closedOn], ['text', ({ rows }) => rows[0]?.side])} t`)
+  await Promise.all([
+    ctx.query(sql`
+      insert into cases.concerned (county, case_id, opened_on, name, identity_sealed, identity_hash, field)
+      select c.*, 'applicant' from ${columns(
+        all,
+        ['date', ({ openedOn }) => openedOn],
+        ['text', ({ applicant }) => withOneDot(applicant.name)],
+        ['bytea', ({ applicant: { identityNumber } }) => (identityNumber === '' ? null : secrets.seal(identityNumber))],
+        ['bytea', ({ applicant: { identityNumber } }) => (identityNumber === '' ? null : secrets.lookup('identity', identityNumber))],
+      )} c`),
+    ctx.query(sql`
+      insert into cases.packed (county, case_id, entries) select * from ${columns(all, ['bytea', ({ key, id, rows }) => sealPacked(key, id, rows)])}`),
+  ])
+}
+
+/** Of each of these, is there a case of this office with its former number, and does it say the same? Of one that was erased, who it was of is not compared. */
+export async function alreadyIn(
+  ctx: Context,
+  { secrets }: Pick<Services, 'secrets'>,
+  office: Pick<Node, 'id'>,
+  closed: readonly Omit<Closed, 'rows'>[],
+): Promise<('same' | 'other' | undefined)[]> {
+  await planAnew(ctx)
+  const held = await ctx.query(sql<Omit<Closed, 'rows' | 'applicant'> & { name: string | null; identityHash: Buffer | null }>`
+    select k.former, k.procedure, k.area_code, k.opened_on, k.closed_on, k.state, c.name, c.identity_hash
+    from unnest(${closed.map(({ former }) => former)}::text[]) f
+    cross join lateral (select * from cases.case where former = f and received_by = ${office.id} limit 1) k
+    left join lateral (select * from cases.concerned where county = k.county and case_id = k.id limit 1) c on true`)
+  const byFormer = new Map(held.map((one) => [one.former, one]))
+  return closed.map(({ applicant: { name, identityNumber }, ...one }) => {
+    const before = byFormer.get(one.former)
+    if (before === undefined) return undefined
+    const { identityHash } = before
+    const isNumber =
+      identityHash === null ? identityNumber === '' : secrets.lookups('identity', identityNumber).some((hash) => hash.equals(identityHash))
+    const isPerson = before.name === null || (before.name === withOneDot(name) && isNumber)
+    const facts = ['procedure', 'areaCode', 'openedOn', 'closedOn', 'state'] as const
+    return isPerson && facts.every((fact) => before[fact] === one[fact]) ? 'same' : 'other'
+  })
+}
+
+/** Deletes so many of the cases that were brought in with this. @returns how many there were */
+export async function takeAway(ctx: Context, office: Pick<Node, 'id'>, aboutId: string, most: number): Promise<number> {
+  await planAnew(ctx)
+  const some = await ctx.query(sql<{ county: string; id: string }>`
+    select county, id from cases.case where about_id = ${aboutId} and received_by = ${office.id} and former is not null limit ${most} for update`)
+  const those = sql`(select * from unnest(${some.map(({ county }) => county)}::text[], ${some.map(({ id }) => id)}::uuid[]))`
+  // The turns go last: without them the walls hide the others. An erased case has entries.
+  for (const table of ['cases.concerned', 'cases.packed', 'cases.entry', 'cases.turn'])
+    await ctx.query(sql`delete from ${sql.table(table)} where (county, case_id) in ${those}`)
+  await ctx.query(sql`delete from cases.case where (county, id) in ${those}`)
+  return some.length
+}

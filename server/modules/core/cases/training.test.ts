@@ -1,0 +1,237 @@
+/**
+ * Given a branch that needs to learn something, a township that holds a class for two, and three who are enrolled: from the need to the hours in the ledger, and
+ * each finds what is theirs to do on 今天.
+ *
+ * Seen to fail: with places given without looking, with the hours taken from what was announced first.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { listNotifications } from '#contract/portal/notifications'
+import { putEntry } from '#contract/directory/registers'
+import { listShown } from '#contract/core/publicCases'
+import { getMyLedger, getMyLedgerPaper, listLedgers } from '#contract/party-life/study'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { doPortion, sql } from '#platform'
+import type { Chosen } from '#procedures'
+import { addDays, dayInWords, dayOf } from '#rules'
+import { paperOf } from '../../../test/offices.ts'
+import { smallTree } from '../../../test/tree.ts'
+import { doWhole } from '../../../test/passTime.ts'
+
+/** The branch stands below a general branch, which holds no classes. */
+const tree = [
+  ...smallTree,
+  { name: '丁村党总支', kind: 'GENERAL_BRANCH', above: '甲镇党委', county: '532530' },
+  { name: '丁村第一党支部', kind: 'BRANCH', above: '丁村党总支', county: '532530' },
+] as const
+const [branch, town] = ['丁村第一党支部', '甲镇党委']
+const today = dayOf(new Date())
+const tomorrow = addDays(today, 1)
+const year = tomorrow.slice(0, 4)
+const [needId, classId] = [randomUUID(), randomUUID()]
+const enrolments = [randomUUID(), randomUUID(), randomUUID()] as const
+
+let place: OpenTestHouse
+let recorder: Person
+let holder: Person
+let members: { memberId: string; name: string; person: Person }[]
+let room: Chosen
+
+beforeAll(async () => {
+  place = await openTestHouse(tree)
+  const ids = await place.addMembers(branch, 3)
+  const names = await place.inside((ctx) => ctx.query(sql<{ id: string; name: string }>`select id, name from members.member`))
+  members = []
+  for (const memberId of ids) {
+    const { name = '' } = names.find(({ id }) => id === memberId) ?? {}
+    members.push({ memberId, name, person: await place.signIn('MEMBER', branch, { name, memberId }) })
+  }
+  recorder = await place.signIn('RECORDER', branch, { name: '白云芬' })
+  holder = await place.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
+  room = { entryId: randomUUID(), name: '镇党校教室', organisationId: place.node(town).id }
+  await holder.call(putEntry, {
+    params: { organisationId: room.organisationId, register: 'rooms', entryId: room.entryId },
+    body: { answers: { name: room.name, address: '镇政府二楼', seats: 40 }, until: null },
+  })
+})
+afterAll(() => place.close())
+
+const open = (by: Person, at: string, caseId: string, procedure: string, answers: Record<string, unknown>) =>
+  by.call(contract.openCase, { params: { organisationId: place.node(at).id, caseId }, body: { procedure, version: 1, answers } })
+const step = (at: string, caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
+  params: { organisationId: place.node(at).id, caseId, entryId: randomUUID() },
+  body: { step: name, seen: 99, answers },
+})
+const own = (caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
+  params: { caseId, entryId: randomUUID() },
+  body: { step: name, seen: 99, answers },
+})
+const waitsFor = async (by: Person) =>
+  (await by.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.')).map(({ title }) => title.zh)
+const member = (n: number) => members[n] ?? { memberId: '', name: '', person: place.stranger }
+const content = (more: object = {}) => ({
+  subject: '党支部书记和委员培训班',
+  whom: '支部书记、委员',
+  firstDay: addDays(today, 5),
+  lastDay: addDays(today, 6),
+  hours: 16,
+  places: 2,
+  room,
+  ...more,
+})
+const chosen = (): Chosen => ({ entryId: classId, name: content().subject, organisationId: place.node(town).id })
+
+/** What follows from what was done, done once more to see that it changes nothing. */
+async function letFollow() {
+  await place.catchUp()
+  const jobs = await place.inside((ctx) =>
+    ctx.query(
+      sql<{ payload: Record<string, unknown> }>`select payload from graphile_worker._private_jobs where payload ->> 'entryId' is not null`,
+    ),
+  )
+  for (const { payload } of [...jobs, ...jobs])
+    for (const job of place.house.jobs) if (job.name === 'cases.follow') await doPortion(place.house.jobsPool, job, payload)
+  await place.catchUp()
+}
+
+test('a branch says what it needs to learn, and is told when there is a class', async () => {
+  await open(recorder, branch, needId, 'training-need', { subject: '怎么开好组织生活会', people: 3 })
+  expect(await waitsFor(holder), 'past the general branch').toEqual(['培训需求：待答复'])
+  for (const openBy of [addDays(today, -365), addDays(today, 730)])
+    expect((await holder.refusal(contract.takeStep, step(town, needId, 'plan', { openBy }))).fields).toMatchObject([
+      { path: 'body.answers.openBy' },
+    ])
+  await holder.call(contract.takeStep, step(town, needId, 'plan', { openBy: addDays(today, 20) }))
+  await open(holder, town, classId, 'training-class', content())
+  expect((await recorder.call(listShown, { query: { procedure: 'training-class' } })).items).toMatchObject([{ id: classId }])
+  expect((await place.stranger.call(listShown, { query: { procedure: 'training-class' } })).items).toEqual([])
+  await holder.call(contract.takeStep, step(town, needId, 'offer', { class: chosen() }))
+  expect(await waitsFor(recorder)).toEqual(['培训需求：培训通知已发，请报名'])
+})
+
+test.each([
+  ['hours', { lastDay: addDays(today, 5), hours: 500 }, '1天的班最多8学时'],
+  ['hours', { hours: 0 }, '之间的数'],
+  ['places', { places: 0 }, '之间的整数'],
+  ['places', { places: 2.5 }, '之间的整数'],
+  ['firstDay', { firstDay: addDays(today, -730) }, '请核对年份'],
+  ['lastDay', { firstDay: addDays(today, -3), lastDay: addDays(today, -2) }, '已经过去'],
+])('a class whose %s make no sense is neither announced nor changed to that', async (key, more, says) => {
+  const fields = [{ path: `body.answers.${key}`, message: expect.stringContaining(says) as string }]
+  const params = { organisationId: place.node(town).id, caseId: randomUUID() }
+  const body = { procedure: 'training-class', version: 1, answers: content(more) }
+  expect(await holder.refusal(contract.openCase, { params, body })).toMatchObject({ fields })
+  expect(await holder.refusal(contract.takeStep, step(town, classId, 'change', content(more)))).toMatchObject({ fields })
+})
+
+describe('who is enrolled', () => {
+  const enrol = (n: 0 | 1 | 2) =>
+    open(recorder, branch, enrolments[n], 'enrolment', { class: chosen(), member: { memberId: member(n).memberId, name: member(n).name } })
+  const stands = async (n: 0 | 1 | 2) =>
+    (await member(n).person.call(contract.getMyCase, { params: { caseId: enrolments[n] } })).stateWords.zh
+  const told = async (n: number) =>
+    (await member(n).person.call(listNotifications)).items.map(({ title }) => title.zh.replace(/（.*）/, ''))
+
+  test('gets a place as long as there is one', async () => {
+    for (const n of [0, 1, 2] as const) await enrol(n)
+    expect(await waitsFor(holder)).toEqual(['培训报名3件：待安排名额'])
+    const cases = enrolments.map((caseId) => ({ caseId, seen: 2 }))
+    const params = { organisationId: place.node(town).id, batchId: randomUUID() }
+    const { items } = await holder.call(contract.takeSteps, { params, body: { step: 'place', cases } })
+    expect(items.map(({ done, why }) => why?.zh ?? done)).toEqual([true, true, '一共2个名额，已经满了。'])
+    await holder.call(contract.takeStep, step(town, enrolments[2], 'queue'))
+    const again = randomUUID()
+    const answers = { class: chosen(), member: { memberId: member(0).memberId, name: member(0).name } }
+    await open(recorder, branch, again, 'enrolment', answers)
+    expect((await holder.refusal(contract.takeStep, step(town, again, 'place'))).detail).toContain('重复报名')
+    await holder.call(contract.takeStep, step(town, again, 'refuse', { reason: '重复' }))
+    await place.catchUp()
+    expect(await told(0)).toContain('培训报名：有名额，请按时参加')
+    expect(await told(2)).toContain('培训报名：候补')
+  })
+
+  test('moves up when somebody gives a place back', async () => {
+    await member(0).person.call(contract.moveMyCase, own(enrolments[0], 'giveBack'))
+    expect(await waitsFor(holder)).toEqual(['培训报名：让出了名额，可以安排候补'])
+    await holder.call(contract.takeStep, step(town, enrolments[0], 'noted'))
+    const newcomer = randomUUID()
+    await open(recorder, branch, newcomer, 'enrolment', { class: chosen(), member: { memberId: member(0).memberId, name: member(0).name } })
+    const { detail } = await holder.refusal(contract.takeStep, step(town, newcomer, 'place'))
+    expect(detail, 'whoever waits comes first').toBe('还有1件是“候补”，请先给它们办“递补”。')
+    await holder.call(contract.takeStep, step(town, enrolments[2], 'moveUp'))
+    expect((await holder.refusal(contract.takeStep, step(town, newcomer, 'place'))).detail).toContain('已经满了')
+    await holder.call(contract.takeStep, step(town, newcomer, 'queue'))
+    await holder.call(contract.takeStep, step(town, newcomer, 'refuse', { reason: '来电话说来不了' }))
+    expect(await waitsFor(holder)).toEqual([])
+    const { items } = await holder.call(contract.listCases, {
+      params: { organisationId: place.node(town).id },
+      query: { view: 'all', about: classId, state: 'PLACED' },
+    })
+    expect(items.map(({ name }) => name).toSorted()).toEqual([member(1).name, member(2).name].toSorted())
+  })
+
+  test('hears of it when the class is on another day', async () => {
+    const answers = content({ firstDay: tomorrow, lastDay: tomorrow, hours: 8 })
+    await holder.call(contract.takeStep, step(town, classId, 'change', answers))
+    await letFollow()
+    expect(await told(1)).toContain('培训报名：培训班有变动，请看时间和地点')
+    const { entries } = await member(1).person.call(contract.getMyCase, { params: { caseId: enrolments[1] } })
+    expect(entries.at(-1)?.answers).toEqual({ firstDay: answers.firstDay, lastDay: answers.lastDay, hours: 8, room })
+    expect(entries.filter((entry) => entry.step === 'changed')).toHaveLength(1)
+  })
+
+  test('has the hours in the ledger once the class is over and somebody else has said who was there', async () => {
+    await place.passTime(new Date(`${addDays(today, 2)}T12:00:00+08:00`))
+    await letFollow()
+    expect(await waitsFor(holder)).toEqual(['培训报名2件：待登记是否参加'])
+    const self = await place.signIn('COMMITTEE_ADMIN', town, { name: member(1).name, memberId: member(1).memberId })
+    expect(await self.refusal(contract.takeStep, step(town, enrolments[1], 'attended'))).toMatchObject({ code: 'SAME_PERSON' })
+    await holder.call(contract.takeStep, step(town, enrolments[1], 'attended'))
+    await holder.call(contract.takeStep, step(town, enrolments[2], 'missed'))
+    const ledger = async (n: number) => member(n).person.call(getMyLedger, { query: { year } })
+    expect(await ledger(1)).toMatchObject({ learning: { tenths: 80 }, classes: [{ title: content().subject, minutes: 480 }] })
+    expect(await ledger(2)).toMatchObject({ learning: { tenths: 0 }, classes: [] })
+
+    await member(2).person.call(contract.moveMyCase, own(enrolments[2], 'object', { fault: '第一天我在' }))
+    expect(await waitsFor(holder)).toEqual(['培训报名：待登记是否参加'])
+    const { fields } = await holder.refusal(contract.takeStep, step(town, enrolments[2], 'attended', { part: 80 }))
+    expect(fields, 'more than the class had').toMatchObject([{ path: 'body.answers.part' }])
+    await holder.call(contract.takeStep, step(town, enrolments[2], 'attended', { part: 4 }))
+    expect(await ledger(2)).toMatchObject({ learning: { tenths: 40 } })
+    const secretary = await place.signIn('BRANCH_SECRETARY', branch)
+    const { items } = await secretary.call(listLedgers, { params: { organisationId: place.node(branch).id }, query: { year } })
+    expect(items.map(({ learning }) => learning.tenths).toSorted((a, b) => a - b)).toEqual([0, 40, 80])
+    expect((await member(1).person.ask(getMyLedgerPaper, { query: { year } })).status).toBe(200)
+  })
+
+  test('has a certificate when the time to object is over', async () => {
+    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${enrolments[1]}`))
+    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${enrolments[1]}`))
+    await doWhole(place.house, 'cases.keepTime')
+    expect(await stands(1)).toBe('已发培训证明')
+    const { entries } = await member(1).person.call(contract.getMyCase, { params: { caseId: enrolments[1] } })
+    const certificate = entries.at(-1)
+    expect(certificate?.paper).toEqual({ zh: '培训证明', en: 'Certificate of training' })
+    const day = `${year}年${dayInWords(tomorrow).zh}`
+    expect(await paperOf(place, member(1).person, enrolments[1])).toContain(
+      `兹证明${member(1).name}同志于${day}参加甲镇党委举办的“${content().subject}”，计8学时。`,
+    )
+    expect((await member(1).person.call(getMyLedger, { query: { year } })).learning.tenths).toBe(80)
+  })
+})
+
+test('whoever is enrolled hears that a class was called off, and why', async () => {
+  const [offId, caseId] = [randomUUID(), randomUUID()]
+  const on = dayOf(new Date())
+  await open(holder, town, offId, 'training-class', content({ subject: '电脑使用', firstDay: on, lastDay: addDays(on, 1) }))
+  const about = { ...chosen(), entryId: offId, name: '电脑使用' }
+  await open(recorder, branch, caseId, 'enrolment', { class: about, member: { memberId: member(0).memberId, name: member(0).name } })
+  await holder.call(contract.takeStep, step(town, offId, 'callOff', { reason: '进村的路塌方' }))
+  expect((await holder.refusal(contract.takeStep, step(town, caseId, 'place'))).detail).toContain('已经结束或取消')
+  await letFollow()
+  const off = await member(0).person.call(contract.getMyCase, { params: { caseId } })
+  expect(off).toMatchObject({ end: 'withdrawn', stateWords: { zh: '培训班取消了' } })
+  expect(off.entries.at(-1)?.answers).toEqual({ off: '进村的路塌方' })
+})

@@ -1,0 +1,103 @@
+/** Given a hall of the county: a teacher books it for a class, a branch for its members; another day is proposed, a guide is found, and how many came is kept. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as contract from '#contract/core/cases'
+import { putEntry } from '#contract/directory/registers'
+import { listChoices } from '#contract/core/publicCases'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { addDays, dayOf } from '#rules'
+import { paperOf } from '../../../test/offices.ts'
+
+import { deskAt, fillOffices } from '../../../test/offices.ts'
+
+const [county, branch] = ['甲县委', '丙村党支部']
+const today = dayOf(new Date())
+const caseId = randomUUID()
+let place: OpenTestHouse
+let guide: Person
+const meet = '正门，0873-5220000'
+let teacher: Person
+let hall: { entryId: string; name: string; organisationId: string }
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  guide = await place.signIn('ORG_DEPARTMENT', county, { name: '杨志强' })
+  teacher = await place.signIn('GROUP_LEADER', branch, { name: '李老师' })
+  hall = { entryId: randomUUID(), name: '县党群展厅', organisationId: place.node(county).id }
+  const answers = { name: hall.name, address: '文化路 1 号', hours: '周二到周日', heads: 40, languages: ['zh', 'hni'], ramp: true }
+  await guide.call(putEntry, {
+    params: { organisationId: hall.organisationId, register: 'halls', entryId: hall.entryId },
+    body: { answers, until: null },
+  })
+})
+afterAll(() => place.close())
+
+const asks = (more: object = {}) => ({
+  who: '三年级一班',
+  hall,
+  day: addDays(today, 3),
+  half: 'MORNING',
+  heads: 42,
+  language: 'hni',
+  ramp: false,
+  contact: '李老师 19800000001',
+  ...more,
+})
+const step = (by: Person, id: string, name: string, answers: Record<string, unknown> = {}) =>
+  by.call(contract.takeStep, {
+    params: { organisationId: hall.organisationId, caseId: id, entryId: randomUUID() },
+    body: { step: name, seen: 99, answers },
+  })
+const own = (name: string, answers: Record<string, unknown> = {}) =>
+  teacher.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: name, seen: 99, answers } })
+const waitsFor = async (by: Person) => (await by.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.'))
+
+test('a school comes on the day on which both agree, and says what it thinks', async () => {
+  const choice = { params: { code: 'visit', field: 'hall' }, query: { county: '532530' } }
+  expect((await teacher.call(listChoices, choice)).items).toMatchObject([{ name: hall.name, organisationName: county }])
+  await teacher.call(contract.openMyCase, { params: { caseId }, body: { procedure: 'visit', version: 1, answers: asks() } })
+  const [asked] = await waitsFor(guide)
+  expect(asked).toMatchObject({
+    title: { zh: '预约参观展厅：待答复' },
+    note: { zh: expect.stringMatching(/^三年级一班 · \d+月\d+日 · 上午$/) },
+  })
+  await step(guide, caseId, 'propose', { day: addDays(today, 4), half: 'AFTERNOON', guide: '罗美花', meet, reason: '那天检修' })
+  expect((await waitsFor(teacher)).map(({ title }) => title.zh)).toEqual(['预约参观展厅：这天可以'])
+  const seen = () => teacher.call(contract.getMyCase, { params: { caseId } })
+  expect(await seen()).toMatchObject({ agreed: false, waitsFor: [{ yours: true }] })
+  await own('agree')
+  expect(await seen(), 'the hall owes no answer any more').toMatchObject({ agreed: true, waitsFor: [] })
+  expect((await teacher.call(contract.listMyCases)).items).toMatchObject([{ due: addDays(today, 4), agreed: true }])
+  expect(await paperOf(place, teacher, caseId)).toMatch(/参观预约单.*已约好\d+年.*参观.*集合地点和电话/s)
+  const day = { zh: expect.stringMatching(/\d+月\d+日/) }
+  expect(await waitsFor(guide), 'on that day, not by it').toMatchObject([{ title: { zh: '预约参观展厅：已约好' }, note: day, due: null }])
+  await step(guide, caseId, 'guided', { came: 40 })
+  expect(await waitsFor(teacher), 'nobody has to say anything').toEqual([])
+  expect(await own('remark', { remark: '孩子们问还能不能再来' })).toMatchObject({ end: 'done' })
+  const { items } = await guide.call(contract.listCases, { params: { organisationId: hall.organisationId }, query: { view: 'all' } })
+  expect(items).toMatchObject([{ said: { came: 40, remark: '孩子们问还能不能再来' } }])
+})
+
+test('a branch comes with its members, and whoever is there that day sees to it', async () => {
+  const recorder = await place.signIn('RECORDER', branch, { name: '赵德明' })
+  const id = randomUUID()
+  const body = { procedure: 'branch-visit', version: 1, answers: asks({ who: '丙村党支部党员', heads: 12, language: 'zh' }) }
+  await recorder.call(contract.openCase, { params: { organisationId: place.node(branch).id, caseId: id }, body })
+  await step(guide, id, 'propose', { day: addDays(today, 5), half: 'MORNING', guide: '罗美花', meet, reason: '那天检修' })
+  const secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '陈国安' })
+  expect((await waitsFor(secretary)).map(({ title }) => title.zh)).toEqual(['组织党员参观展厅：另提了日期，待答复'])
+  const at = { organisationId: place.node(branch).id, caseId: id, entryId: randomUUID() }
+  expect(await secretary.call(contract.takeStep, { params: at, body: { step: 'agree', seen: 2, answers: {} } })).toMatchObject({
+    state: 'BOOKED',
+  })
+  await step(guide, id, 'callOff', { reason: '停电' })
+})
+
+test('somebody without an account books at a counter, and the hall finds it', async () => {
+  await fillOffices(place)
+  const counter = await deskAt(place, '罗小琴', '532530102000')
+  const id = await counter.open('visit', asks({ who: '老年协会' }))
+  const { items } = await guide.call(contract.listCases, { params: { organisationId: hall.organisationId }, query: {} })
+  expect(items.map((row) => row.id)).toContain(id)
+})

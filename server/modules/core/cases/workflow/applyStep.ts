@@ -1,0 +1,223 @@
+/** Taking a step: what follows from it for the case, for whoever has to act next, and for the clocks. */
+import { randomUUID } from 'node:crypto'
+import { reachOf } from '#modules/directory/agencies'
+import { type Context, type Services, sql } from '#platform'
+import {
+  after,
+  type Answers,
+  childIn,
+  chosenIn,
+  clocksOf,
+  dueHere,
+  momentHere,
+  filled,
+  isChosen,
+  isOfOrganisation,
+  machineSide,
+  machineStep,
+  membersIn,
+  partsOf,
+  peopleIn,
+  refusalOf,
+  sinceHere,
+  stateOf,
+} from '#procedures'
+import { replaceName } from '#modules/directory/registers'
+import { addDays, dayOf } from '#rules'
+import { sealAnswers } from '../storage/answers.ts'
+import { consequencesOf } from './stepHooks.ts'
+import { withOneDot } from '../list.ts'
+import { setDues, setTurns } from './assignments.ts'
+import { unpack } from '../storage/packed.ts'
+import { broughtBy, chosenBy, type EntryRow, latest, officesOf, type Whole, whoseIn } from '../caseDetail.ts'
+
+export interface Taken {
+  entryId: string
+  step: string
+  side: string
+  /** The office that acts; null for the applicant and the machine. */
+  nodeId: string | null
+  answers: Answers
+  /** Answers that are `brought`, where whoever has the step taken knows them. */
+  brought?: Answers
+  /** The account whose hand it is, where a system takes the step. */
+  handOf?: string
+}
+
+/** Whoever acts by the secret of a receipt acts as its holder, whoever is signed in on that device. */
+const whoActs = ({ caller }: Context): string | null => (caller.record === undefined ? (caller.account?.id ?? null) : null)
+
+/**
+ * The case after a step that is not refused, and after what the machine does at once. Written down, with whoever has to act next.
+ * @param taken null: only the machine acts, because a time has run out or the case has just been opened
+ * @param opens nobody has had a turn in it yet
+ */
+export async function move(ctx: Context, services: Services, whole: Whole, taken: Taken | null, opens = false): Promise<Whole> {
+  const { defined } = whole
+  const today = dayOf(ctx.now)
+  const added: EntryRow[] = []
+  let { life } = whole
+  const known = isOfOrganisation(defined)
+  const follows = consequencesOf(defined.code)
+  const enter = async ({ step, side, entryId, nodeId, answers: sent, brought = {}, handOf }: Taken) => {
+    const accountId = defined.sides[side] === 'machine' ? null : (handOf ?? whoActs(ctx))
+    const form = defined.forms[defined.steps[step]?.form ?? '']
+    const said = filled(form ?? {}, sent, today, brought)
+    const answers = {
+      ...said,
+      ...(await follows?.brings?.(ctx, { ...whole, life, rows: [...whole.rows, ...added] }, step, said, services)),
+    }
+    life = after(defined, life, { step, side, who: accountId ?? '', on: today, at: ctx.now.toISOString() }, answers)
+    const byName = known && accountId !== null ? ctx.account.name : null
+    added.push({ id: entryId, step, side, nodeId, accountId, byName, on: today, at: ctx.now.toISOString(), state: stateOf(life), answers })
+  }
+  if (taken !== null) await enter(taken)
+  for (let step = machineStep(defined, life, today); step !== undefined; step = machineStep(defined, life, today))
+    await enter(await byMachine(ctx, services, { defined, life }, step))
+  const rows = [...whole.rows, ...added]
+  const answers = latest(defined, rows)
+  const next = {
+    ...whole,
+    rows,
+    life: { ...life, answers },
+    offices: taken !== null && whoseIn(defined).length > 0 ? await officesOf(ctx, defined, whole, answers) : whole.offices,
+    closedOn: defined.states[stateOf(life)]?.end === undefined ? null : (whole.closedOn ?? rows.at(-1)?.on ?? today),
+  }
+  if (whole.closedOn !== null) await unpack(ctx, whole)
+  // An id that was used before is told as that: what fails behind it would be told instead.
+  await addEntries(ctx, whole, whole.rows.length, added)
+  await Promise.all([
+    setTurns(ctx, next, today, opens ? undefined : whole),
+    setPlace(ctx, next),
+    ...(taken === null ? [] : [forgetGone(ctx, whole, next), setConcerned(ctx, services, next, added[0]?.answers ?? {})]),
+  ])
+  tellMoved(ctx, next)
+  await follows?.moved?.(ctx, services, next, added)
+  await moveAbout(ctx, services, next, taken?.step)
+  const signed = partsOf(defined.steps[taken?.step ?? '']?.signs ?? '')
+  const entry = next.life.answers[signed.field]
+  if (isChosen(entry)) await replaceName(ctx, entry.entryId, signed.name, rows[0]?.byName ?? '', ctx.account.name)
+  return next
+}
+
+/** What was decided about another case happens there. */
+async function moveAbout(ctx: Context, services: Services, { defined, life }: Whole, taken = ''): Promise<void> {
+  const { field, name } = partsOf(defined.steps[taken]?.moves ?? '')
+  const about = await chosenBy(ctx, services, life.answers, field, true)
+  if (about !== undefined) await moveByItself(ctx, services, about, name)
+}
+
+/** The machine takes this step, unless it cannot be taken now. */
+export async function moveByItself(
+  ctx: Context,
+  services: Services,
+  whole: Whole,
+  step: string,
+  entryId: string = randomUUID(),
+  brought: Answers = {},
+): Promise<void> {
+  const { defined, life } = whole
+  const side = machineSide(defined, step)
+  if (refusalOf(defined, life, { step, side, who: '', on: dayOf(ctx.now) }) !== undefined) return
+  await move(ctx, services, whole, { ...(await byMachine(ctx, services, whole, step)), entryId, brought })
+}
+
+const byMachine = async (
+  ctx: Context,
+  services: Services,
+  { defined, life }: Pick<Whole, 'defined' | 'life'>,
+  step: string,
+): Promise<Taken> => ({
+  entryId: randomUUID(),
+  step,
+  side: machineSide(defined, step),
+  nodeId: null,
+  answers: await broughtBy(ctx, services, defined, step, life.answers),
+})
+
+/** Writes down steps that were taken. @param before how many there were */
+export async function addEntries(
+  ctx: Context,
+  { county, id, key }: Pick<Whole, 'county' | 'id' | 'key'>,
+  before: number,
+  added: readonly EntryRow[],
+): Promise<void> {
+  if (added.length === 0) return
+  await ctx.query(sql`
+    insert into cases.entry (county, id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)
+    select ${county}, e.id, e.case_id, e.place, e.step, e.side, e.node_id, e.account_id, e.by_name, e.on_day, coalesce(e.at, platform.now()), e.state, e.answers from unnest(${added.map((e) => e.id)}::uuid[], ${added.map(() => id)}::uuid[],
+      ${added.map((_, i) => before + i + 1)}::int[], ${added.map((e) => e.step)}::text[], ${added.map((e) => e.side)}::text[],
+      ${added.map((e) => e.nodeId)}::uuid[], ${added.map((e) => e.accountId)}::uuid[], ${added.map((e) => e.byName)}::text[], ${added.map((e) => e.on)}::date[],
+      ${added.map((e) => e.at ?? null)}::timestamptz[], ${added.map((e) => e.state)}::text[], ${added.map((e) => (key === undefined ? null : sealAnswers(key, e.id, e.answers)))}::bytea[])
+      as e(id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)`)
+}
+
+/** Whoever has to act hears of it. */
+export function tellMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: Whole): void {
+  const from = [...offices.values()].find((office) => office.id === receivedBy)
+  const data = { procedure, step: rows.at(-1)?.step, state: stateOf(life) }
+  ctx.emit({ type: 'cases.case.moved', county, nodeId: receivedBy, path: from?.path ?? '', subjectId: id, data })
+}
+
+/** Due days once more, by the calendar as it now stands. */
+export async function reckonAgain(ctx: Context, whole: Whole): Promise<void> {
+  await setDues(ctx, whole)
+  await setPlace(ctx, whole)
+}
+
+/** Where the case stands now, and when the machine has to look at it again. */
+function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, receivedBy, offices }: Whole): Promise<unknown> {
+  const [promised] = clocksOf(defined, life)
+  const here = dueHere(defined, life)
+  const due = promised === undefined ? here : promised.due
+  const filed = life.answers[defined.filed ?? '']
+  const { shown, end } = defined.states[stateOf(life)] ?? {}
+  const trips = end === 'done' ? defined.trips : undefined
+  const from = [...offices.values()].find((office) => office.id === receivedBy)
+  const below = shown === undefined ? null : shown === 'everybody' ? '' : from === undefined ? null : reachOf(from.path)
+  const dueAt = momentHere(defined, life) ?? null
+  const hasPassed = dueAt !== null && dueAt <= ctx.now
+  const late = closedOn === null && due !== null && (due.day < dayOf(ctx.now) || (promised === undefined && hasPassed))
+  return ctx.query(sql`
+    update cases.case set due_at = ${dueAt}::timestamptz,
+      state = ${stateOf(life)}, entries = ${rows.length}, closed_on = ${closedOn}, due_on = ${due?.day ?? null}, late = ${late},
+      look_on = ${closedOn !== null || here === null ? null : addDays(here.day, 1)},
+      trips_before = ${trips?.before ?? null}, trips_now = ${trips?.now ?? null},
+      filed = ${typeof filed === 'string' ? filed : null}, about_id = ${chosenIn(life.answers)[0]?.[1].entryId ?? null},
+      shown_on = case when ${below}::text is null then null else ${sinceHere(life)[0]?.on ?? dayOf(ctx.now)}::date end, shown_below = ${below}
+    where county = ${county} and id = ${id}`)
+}
+
+/** Somebody whom a correction took out of a case does not find it any more. */
+async function forgetGone(ctx: Context, { county, id, life }: Whole, next: Whole): Promise<void> {
+  const gone = [...peopleIn(life.answers), ...childIn(life.answers)].flatMap(([field]) => (field in next.life.answers ? [] : [field]))
+  if (gone.length > 0)
+    await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id} and field = any(${gone}::text[])`)
+}
+
+/** Whom a case is about, as it was said last. */
+export async function setConcerned(
+  ctx: Context,
+  { secrets }: Pick<Services, 'secrets'>,
+  { county, id, openedOn }: Pick<Whole, 'county' | 'id' | 'openedOn'>,
+  answers: Answers,
+): Promise<void> {
+  const sealed = (kind: 'identity' | 'phone', text: string) =>
+    text === '' ? { text: null, hash: null } : { text: secrets.seal(text), hash: secrets.lookup(kind, text) }
+  const nothing = { text: null, hash: null }
+  const concerned = [
+    ...[...peopleIn(answers), ...childIn(answers)].map(([field, { name, identityNumber, phone }]) => {
+      return { field, name: withOneDot(name), memberId: null, identity: sealed('identity', identityNumber), phone: sealed('phone', phone) }
+    }),
+    ...membersIn(answers).map(([field, { name, memberId }]) => ({ field, name, memberId, identity: nothing, phone: nothing })),
+  ]
+  if (concerned.length === 0) return
+  await ctx.query(sql`
+    insert into cases.concerned (county, case_id, opened_on, field, name, member_id, identity_sealed, identity_hash, phone_sealed, phone_hash)
+    select ${county}, ${id}, ${openedOn}::date, c.* from unnest(${concerned.map(({ field }) => field)}::text[], ${concerned.map(({ name }) => name)}::text[],
+      ${concerned.map(({ memberId }) => memberId)}::uuid[],
+      ${concerned.map(({ identity }) => identity.text)}::bytea[], ${concerned.map(({ identity }) => identity.hash)}::bytea[],
+      ${concerned.map(({ phone }) => phone.text)}::bytea[], ${concerned.map(({ phone }) => phone.hash)}::bytea[]) as c
+    on conflict (county, case_id, field) do update set name = excluded.name, member_id = excluded.member_id, identity_sealed = excluded.identity_sealed,
+      identity_hash = excluded.identity_hash, phone_sealed = excluded.phone_sealed, phone_hash = excluded.phone_hash`)
+}

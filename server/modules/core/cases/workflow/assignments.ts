@@ -1,0 +1,118 @@
+/** Who is waited for in a case, where and until when: what worklists, 今天 and the walls read. */
+import { randomUUID } from 'node:crypto'
+import { findStandIn } from '#modules/directory/agencies'
+import { type Context, few, sql } from '#platform'
+import { dueHere, isOffice, isOfOrganisation, permissionOf, remindDaysOf, stateOf, type Wait, waitOf, waitsFor } from '#procedures'
+import { addDays } from '#rules'
+import { handsIn, handsOf, memberOn, placeFor, recusedIn } from './parties.ts'
+import { type Whole, whoseIn } from '../caseDetail.ts'
+
+/** Until when each side is waited for, as it is reckoned now. */
+export function setDues(ctx: Context, { defined, county, id, life }: Whole): Promise<unknown> {
+  const sides = [...waitsFor(defined, life).keys()]
+  const waits = sides.map((side) => waitOf(defined, life, side))
+  return ctx.query(sql`
+    update cases.turn t set due_on = w.due_on, due_at = w.due_at
+    from unnest(${sides}::text[], ${waits.map(({ due }) => due?.day ?? null)}::date[], ${waits.map(momentOf)}::timestamptz[]) as w(side, due_on, due_at)
+    where t.county = ${county} and t.case_id = ${id} and t.side = w.side and t.done_on is null and not t.raised`)
+}
+
+const momentOf = ({ moment }: Wait): string | null => moment?.toISOString() ?? null
+
+interface Turn {
+  side: string
+  nodeId: string | null
+  path: string | null
+  personId: string | null
+  may: string
+  hands: readonly string[]
+  raised: boolean
+  /** The agency without staff whose turn this is. */
+  standsInFor?: string | undefined
+}
+
+/** Whoever is waited for now, and where. An office that nobody answers for any more keeps the case at whoever is above (timeouts.ts). */
+async function turnsNow(ctx: Context, whole: Whole): Promise<Turn[]> {
+  const turns: Turn[] = []
+  for (const [name, steps] of waitsFor(whole.defined, whole.life)) {
+    const side = whole.defined.sides[name]
+    if (!isOffice(side)) {
+      const personId = side === 'applicant' ? whole.applicantId : (memberOn(whole, name)?.memberId ?? null)
+      turns.push({ side: name, nodeId: null, path: null, personId, may: 'take:case', hands: [], raised: false })
+      continue
+    }
+    const hands = handsIn(whole, steps)
+    const may = permissionOf(side)
+    const own = whole.offices.get(name)
+    // An agency's internal affairs, such as a swap of shifts, are not handed to another.
+    const standIn = own === undefined || isOfOrganisation(whole.defined) ? undefined : await findStandIn(ctx, own, may, handsOf(hands))
+    const office = standIn ?? (await placeFor(ctx, whole, name, hands))
+    if (office === undefined) continue
+    const raised = standIn === undefined && office.id !== own?.id
+    turns.push({ side: name, nodeId: office.id, path: office.path, personId: null, may, hands, raised, standsInFor: standIn && own?.id })
+  }
+  return turns
+}
+
+/**
+ * The day on which whoever is waited for is reminded next; null where nobody is, or has been for the last time.
+ * @param from the first day that counts @param told the day of the last reminder
+ */
+export function remindOn({ defined, life }: Pick<Whole, 'defined' | 'life'>, from: string, told?: string): string | null {
+  const { remind } = defined.states[stateOf(life)] ?? {}
+  const due = dueHere(defined, life)
+  if (remind === undefined || due === null || due.day < from) return null
+  const days = remindDaysOf(remind, { on: life.entries[0]?.on ?? from, at: life.at }).map((n) => addDays(due.day, -n))
+  return (told === undefined ? days.map((day) => (day < from ? from : day))[0] : days.find((day) => day > told)) ?? null
+}
+
+/** What a side is waited for, since which step, and who stands there: while this stays the same, so does its turn. */
+function turnAs({ defined, life, rows }: Whole, side: string): string {
+  const { stands, since } = waitOf(defined, life, side)
+  const whose = whoseIn(defined).find(([name]) => name === side)?.[1]
+  const answers = [defined.states[stands]?.until, whose].map((key) => life.answers[key ?? ''])
+  return JSON.stringify([stands, since, memberOn({ defined, life }, side)?.memberId, recusedIn({ defined, rows }), ...answers])
+}
+
+/** Whoever is waited for has a turn; whoever is waited for no more has had it. @param before the case before the step; absent when it is opened */
+export async function setTurns(ctx: Context, whole: Whole, today: string, before?: Whole): Promise<void> {
+  const { defined, county, id, life } = whole
+  const turns = await turnsNow(ctx, whole)
+  const waits = turns.map(({ side }) => waitOf(defined, life, side))
+  if (before !== undefined) {
+    const kept = turns.flatMap(({ side }) => (turnAs(before, side) === turnAs(whole, side) ? [side] : []))
+    await ctx.query(sql`
+      update cases.turn set done_on = ${today} where county = ${county} and case_id = ${id} and done_on is null and side <> all(${kept}::text[])`)
+    const times = (of: Whole) => JSON.stringify(kept.map((side) => waitOf(defined, of.life, side)))
+    if (times(before) !== times(whole)) await setDues(ctx, whole)
+  }
+  await ctx.query(sql`
+    insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, stands, due_on, due_at, may, hands, raised, stands_in_for, remind_on, first)
+    select ${county}, t.id, ${id}, t.side, t.node_id, t.path, t.person_id, ${today}, t.stands, t.due_on, t.due_at, t.may, t.hands::uuid[], t.raised, t.stands_in_for, ${remindOn(whole, today)}::date,
+      row_number() over (partition by t.node_id, t.person_id order by t.side) = 1
+      and not exists (select from cases.turn b where b.county = ${county} and b.case_id = ${id} and (b.node_id = t.node_id or b.person_id = t.person_id))
+    from unnest(${few(
+      turns.map(() => randomUUID()),
+      'uuid',
+    )}, ${turns.map(({ side }) => side)}::text[], ${turns.map(({ nodeId }) => nodeId)}::uuid[],
+      ${turns.map(({ path }) => path)}::text[], ${turns.map(({ personId }) => personId)}::uuid[], ${turns.map(({ may }) => may)}::text[],
+      ${turns.map(({ hands }) => `{${hands.join(',')}}`)}::text[], ${turns.map(({ raised }) => raised)}::boolean[],
+      ${turns.map(({ standsInFor }) => standsInFor ?? null)}::uuid[],
+      ${waits.map(({ stands }) => stands)}::text[], ${waits.map(({ due }) => due?.day ?? null)}::date[], ${waits.map(momentOf)}::timestamptz[])
+      as t(id, side, node_id, path, person_id, may, hands, raised, stands_in_for, stands, due_on, due_at)
+    where not exists (select from cases.turn o where o.county = ${county} and o.case_id = ${id} and o.side = t.side and o.done_on is null)`)
+  if (Object.values(defined.states).every(({ followedBy }) => followedBy === undefined)) return
+  const follows = sql`side = any(${defined.states[stateOf(life)]?.followedBy ?? []}::text[])`
+  await ctx.query(sql`update cases.turn set follows = ${follows} where county = ${county} and case_id = ${id} and follows <> (${follows})`)
+}
+
+/** The offices that answer for a matter have changed: whoever answers now has the turn. @returns did any turn go elsewhere? */
+export async function followOffices(ctx: Context, { county, id, offices }: Whole): Promise<boolean> {
+  const places = [...offices].map(([side, office]) => ({ side, office }))
+  const moved = await ctx.query(sql`
+    update cases.turn t set node_id = o.node_id, path = o.path, stands_in_for = null
+    from unnest(${places.map(({ side }) => side)}::text[], ${places.map(({ office }) => office.id)}::uuid[], ${places.map(({ office }) => office.path)}::text[])
+      as o(side, node_id, path)
+    where t.county = ${county} and t.case_id = ${id} and t.done_on is null and not t.raised and t.side = o.side and coalesce(t.stands_in_for, t.node_id) <> o.node_id returning t.id`)
+  return moved.length > 0
+}

@@ -1,0 +1,50 @@
+/** Whoever is waited for hears of it again before the time runs out, as often as the rules of the procedure say. */
+import { accountsOf, type Context, type Job, mayDisturb, type Notice, notify, type Services, sql } from '#platform'
+import { calledIn, dueHere, sourceOf, stateOf } from '#procedures'
+import { dayOf, daysFrom } from '#rules'
+import { remindOn } from './assignments.ts'
+import { readWhole } from '../caseDetail.ts'
+
+const atOnce = 200
+
+export const remind = (services: Services): Job => ({
+  name: 'cases.remind',
+  // 09:20 and 14:20 in Asia/Shanghai; the second time for a machine that slept through the first.
+  cron: '20 1,6 * * *',
+  work: (ctx) => remindMembers(ctx, services),
+})
+
+/** Members who have to act, by day only, each once at each distance. Offices find what is due first on top of their list. @returns `'again'` while there may be more today */
+export async function remindMembers(ctx: Context, services: Pick<Services, 'secrets'>): Promise<void | 'again'> {
+  if (!mayDisturb(ctx.now)) return
+  const today = dayOf(ctx.now)
+  const due = await ctx.query(sql<{ county: string; id: string; caseId: string; personId: string | null }>`
+    select county, id, case_id, person_id from cases.turn where done_on is null and remind_on <= ${today} limit ${atOnce} for update skip locked`)
+  const accounts = await accountsOf(
+    ctx,
+    due.flatMap(({ personId }) => personId ?? []),
+  )
+  const notices: Notice[] = []
+  for (const { county, id, caseId, personId } of due) {
+    const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${caseId}`)
+    const { defined, life } = whole
+    await ctx.query(sql`update cases.turn set remind_on = ${remindOn(whole, today, today)}::date where county = ${county} and id = ${id}`)
+    const accountId = accounts.get(personId ?? '')
+    const until = dueHere(defined, life)?.day
+    const { remind: rule } = defined.states[stateOf(life)] ?? {}
+    if (accountId === undefined || until === undefined || rule === undefined || until < today) continue
+    const title = calledIn(defined, life.answers)
+    const source = sourceOf(rule)
+    notices.push({
+      accountId,
+      kind: 'cases.due',
+      title: { zh: `${until}到期：${title}`, en: `Due ${until}: ${title}` },
+      body: { zh: '点开就能办。', en: 'Open it and go on.' },
+      because: { zh: `现在等您办理。依据：${source.zh}`, en: `It waits for you. Source: ${source.en}` },
+      href: `/cases/${caseId}`,
+      once: `cases.due:${caseId}:${until}:${daysFrom(today, until)}`,
+    })
+  }
+  await notify(ctx, notices)
+  if (due.length === atOnce) return 'again'
+}

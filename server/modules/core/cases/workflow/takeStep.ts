@@ -1,0 +1,113 @@
+/** A case as an office finds it, and a step with everything that is checked before it. */
+import { isDeepStrictEqual } from 'node:util'
+import { andSucceeded, findPlaces, isStaffed } from '#modules/directory/agencies'
+import type { takeStep } from '#contract/core/cases'
+import type { BodyOf } from '#contract/operation'
+import { type Context, DomainError, hashOf, idOf, type Node, type Services, sql } from '#platform'
+import { type Answers, given, list, peopleIn, refusalOf } from '#procedures'
+import { dayOf } from '#rules'
+import { refuseFull } from '../relatedCases.ts'
+import { move } from './applyStep.ts'
+import { refuse, refuseAmiss, refuseAwayFromCounter } from './validateStep.ts'
+import { refuseSecond, refuseStrangers } from '../open.ts'
+import { refuseUnlisted } from '../publicCases.ts'
+import { asOffice, filedAbout, isKeptFrom, mayRead, namesAnybody, type Reader } from './parties.ts'
+import { readWhole, type Whole } from '../caseDetail.ts'
+
+type Keys = Pick<Services, 'secrets'>
+type Step = BodyOf<typeof takeStep>
+
+/** A case in which this office has or had a turn, and the sides it stands on now. @throws DomainError NOT_FOUND */
+export async function readAt(
+  ctx: Context,
+  services: Keys,
+  node: Node,
+  caseId: string,
+  lock = false,
+): Promise<{ whole: Whole; reader: Reader }> {
+  // A stand-in keeps the side between its turns, for the steps that can be taken at any time, until the agency has staff.
+  const standsIn = sql`t.stands_in_for is not null and (t.done_on is null or not ${isStaffed(sql`t.stands_in_for`, sql`t.may`)})`
+  const turns = await ctx.query(sql<{ county: string; side: string; raised: boolean; counters: string[] }>`
+      select t.county, t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, ${andSucceeded(node.id)} as counters from cases.turn t
+      where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`)
+  const [turn] = turns
+  if (turn === undefined) throw new DomainError('NOT_FOUND')
+  const whole = await readWhole(ctx, services, sql`k.county = ${turn.county} and k.id = ${caseId}`, lock)
+  if (isAccused(whole, ctx.account.name) || !mayRead(ctx, whole.defined, node)) throw new DomainError('NOT_FOUND')
+  if (filedAbout(whole) === ctx.account.subjectId || (await isKeptFrom(ctx, whole))) throw new DomainError('NOT_FOUND')
+  const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))
+  const reader = asOffice(ctx, whole, node, raised, turn.counters)
+  return { whole: asReadBy(whole, reader, ctx.account.name), reader }
+}
+
+/** However somebody comes to a sealed case: if it names them, they read it only once a colleague has cleared it. */
+export function isAccused({ defined, rows: [opening, ...later] }: Whole, name: string): boolean {
+  if (defined.sealed !== true || later.some(({ step }) => step === defined.clearedBy)) return false
+  return namesAnybody(typed(defined, defined.opens.form, opening?.answers ?? {}), name)
+}
+
+/** Without what the platform brought or offered: a village may be called as somebody is. */
+const typed = ({ forms }: Whole['defined'], form: string | undefined, answers: Answers): Answers =>
+  Object.fromEntries(
+    Object.entries(answers).filter(([key]) => forms[form ?? '']?.[key]?.type === 'text' && !forms[form ?? '']?.[key]?.brought),
+  )
+
+/** What somebody who stays unknown says after the opening is for the offices that have the case: not for those that had it or only look on, nor for whom it names. */
+export function asReadBy(whole: Whole, { sides }: Pick<Reader, 'sides'>, name = ''): Whole {
+  const { defined, rows } = whole
+  if (defined.sealed !== true) return whole
+  const isKept = ({ side, step, answers }: Whole['rows'][number]) =>
+    defined.sides[side] === 'applicant' && (sides.length === 0 || namesAnybody(typed(defined, defined.steps[step]?.form, answers), name))
+  return { ...whole, rows: rows.map((row, n) => (n > 0 && isKept(row) ? { ...row, answers: {} } : row)) }
+}
+
+/** @param node the office that acts; null: the applicant */
+export async function take(
+  ctx: Context,
+  services: Services,
+  whole: Whole,
+  reader: Reader,
+  entryId: string,
+  { step, answers, seen }: Step,
+  node: Node | null,
+): Promise<Whole> {
+  const defined = whole.defined.steps[step]
+  const form = whole.defined.forms[defined?.form ?? ''] ?? {}
+  const before = whole.rows.find(({ id }) => id === entryId)
+  if (before !== undefined) {
+    if (before.step !== step || !isDeepStrictEqual(given(form, before.answers), given(form, answers))) throw new DomainError('ID_TAKEN')
+    return whole
+  }
+  const sides = list(defined?.by ?? []).filter((side) => reader.sides.includes(side))
+  const today = dayOf(ctx.now)
+  const able = sides.filter((side) => refusalOf(whole.defined, whole.life, { step, side, who: '', on: today }) === undefined)
+  // Whoever stands on two sides speaks first for the one that has not spoken.
+  const side = able.find((one) => !whole.rows.some((row) => row.step === step && row.side === one)) ?? able[0] ?? sides[0] ?? ''
+  await refuse(ctx, whole, { step, side })
+  // What somebody has not seen they have not judged; whoever asks only adds to their own case, and departments judge side by side.
+  const isBeside = (row: Whole['rows'][number]) =>
+    row.side !== side && (row.step === step || (defined?.each === true && list(defined.by).includes(row.side)))
+  // Nor does news that the machine passes on change what a worker did out of range.
+  const isNews = (row: Whole['rows'][number]) => whole.defined.sides[row.side] === 'machine' && whole.defined.steps[row.step]?.to === 'same'
+  if (node !== null && !whole.rows.slice(seen).every((row) => isBeside(row) || isNews(row))) throw new DomainError('STALE_VERSION')
+  refuseAmiss(whole.defined, side, form, answers, today, whole.life.answers)
+  if (node === null) refuseAwayFromCounter(form, answers)
+  const [organisation] = whole.organisationId === null ? [] : await findPlaces(ctx, [whole.organisationId])
+  if (organisation !== undefined) await refuseStrangers(ctx, organisation, form, answers)
+  await refuseUnlisted(ctx, services, form, answers, whole.life.answers, whole.organisationId)
+  await refuseFull(ctx, services, whole, step)
+  if (peopleIn(answers).length > 0) await refuseSecond(ctx, services, whole, answers)
+  ctx.audit({ operation: node === null ? 'cases.moveMyCase' : 'cases.takeStep', county: whole.county, subjectId: whole.id, rows: 1 })
+  return move(ctx, services, whole, { entryId, step, side, nodeId: node?.id ?? null, answers })
+}
+
+/** An office may read a case from now on, though it has nothing to do in it. */
+export const letLook = (ctx: Context, { county, id }: Pick<Whole, 'county' | 'id'>, node: Pick<Node, 'id' | 'path'>): Promise<unknown> =>
+  ctx.query(sql`
+    insert into cases.turn (county, id, case_id, side, node_id, path, since, done_on)
+    select ${county}, ${idOf(hashOf([id, node.id]))}, ${id}, '', ${node.id}, ${node.path}, platform.today(), platform.today()
+    where not exists (select from cases.turn where county = ${county} and case_id = ${id} and node_id = ${node.id}) on conflict do nothing`)
+
+/** Ends that for all of them. */
+export const stopLooking = (ctx: Context, { county, id }: Pick<Whole, 'county' | 'id'>): Promise<unknown> =>
+  ctx.query(sql`delete from cases.turn where county = ${county} and case_id = ${id} and side = ''`)

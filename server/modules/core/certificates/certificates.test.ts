@@ -1,0 +1,301 @@
+/** Given a certificate on paper: whoever scans it learns how it stands from what the platform publishes, with our code or with a stranger's. */
+import { randomUUID } from 'node:crypto'
+import { SDJwtVcInstance } from '@sd-jwt/sd-jwt-vc'
+import { compactVerify, createLocalJWKSet, decodeJwt } from 'jose'
+import sharp from 'sharp'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getCasePaper, getMyCasePaper } from '#contract/core/caseDocuments'
+import * as cases from '#contract/core/cases'
+import * as contract from '#contract/core/certificates'
+import { putFile } from '#contract/portal/files'
+import { listWhoLooked } from '#contract/portal/identity'
+import { listNotifications } from '#contract/portal/notifications'
+import { getProcedurePaper } from '#contract/core/procedures'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { certificateIn, verifyCertificate } from '#pass'
+import { keyFileOf, newKey, readKeys, Secrets, setClock, sql, writeKeys } from '#platform'
+import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
+import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { doWhole } from '../../../test/passTime.ts'
+import { readPdf } from '../../../test/pdf.ts'
+
+const [county, town, village] = ['532530000000', '532530102000', '532530102201']
+let place: OpenTestHouse
+let resident: Person
+let clerk: Desk
+let chief: Desk
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  clerk = await deskAt(place, '罗窗口', town)
+  chief = await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD')
+})
+afterAll(() => place.close())
+
+let made = 0
+function personCalled(name: string) {
+  const digits = `53000019000102${String((made += 1)).padStart(3, '0')}`
+  return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '19800000001' }
+}
+
+const secret = 'K7P29QXM4T'
+const seniorCard = (person = personCalled('李阿香')) =>
+  resident.call(cases.openMyCase, {
+    params: { caseId: randomUUID() },
+    body: { procedure: 'senior-card', version: 1, areaCode: village, answers: { person }, secret },
+  })
+
+/** Its paper, and the signed text in the address that its code opens. */
+async function printed(caseId: string): Promise<{ text: string; pages: number; token: string }> {
+  const { certificate } = await resident.call(contract.getMyCertificate, { params: { caseId } })
+  const file = (await resident.ask(getMyCasePaper, { params: { caseId, entryId: certificate?.entryId ?? '' } })).body as Buffer
+  const source = file.toString('latin1')
+  const token = /\/URI \(http:[^)]+\/verify\/certificate#([^)]+)\)/.exec(source)?.[1] ?? ''
+  expect(/\/Type \/EmbeddedFile.*?\nstream\n(.*?)\nendstream/s.exec(source)?.[1] ?? '', 'attached to the file').toBe(token)
+  expect(certificateIn(file) ?? '', 'as the page finds it').toBe(token)
+  return { ...readPdf(file), token }
+}
+
+const fetched = (address: string) => place.house.app.inject({ url: new URL(address).pathname })
+const fetchList = async (address: string) => (await fetched(address)).body
+
+/** As the public page judges. */
+async function judged(token: string, at = new Date(), lists = fetchList) {
+  const { jwks } = await place.stranger.call(contract.getCertificateIssuer)
+  return (await verifyCertificate(token, jwks.keys, lists, at)).outcome
+}
+
+/** Knows nothing of this platform: finds the keys by `iss` and the list by `status`, as the standards say. */
+async function stranger(token: string) {
+  const { origin, pathname } = new URL(decodeJwt(token.slice(0, -1)).iss ?? '')
+  const published = (await fetched(`${origin}/.well-known/jwt-vc-issuer${pathname}`)).json<{ jwks: { keys: [] } }>()
+  const verifier = (data: string, signature: string) =>
+    compactVerify(`${data}.${signature}`, createLocalJWKSet(published.jwks)).then(Boolean, () => false)
+  const hasher = async (data: string | ArrayBuffer) => new Uint8Array(await crypto.subtle.digest('SHA-256', Buffer.from(data as string)))
+  return (await new SDJwtVcInstance({ hasher, verifier, statusListFetcher: fetchList }).verify(token)).payload
+}
+
+const act = ({ organisationId }: Desk, caseId: string, reason: string) => ({
+  params: { organisationId, caseId, actId: randomUUID() },
+  body: { reason },
+})
+const lost = (caseId: string) => ({ params: { caseId, actId: randomUUID() }, body: { reason: '遗失' } })
+
+test('a stranger’s library accepts what is printed; it holds no full name and no number, and no letter of it can be changed', async () => {
+  const person = personCalled('李阿香')
+  const { id, number, office, certified } = await seniorCard(person)
+  const [{ text, pages, token }, again] = await Promise.all([printed(id), printed(id)])
+  expect({ certified, pages }).toEqual({ certified: true, pages: 1 })
+  for (const said of ['老年人优待证', '持证人李阿香', office, cases.numberInParts(number)]) expect(text).toContain(said)
+  const claims = await stranger(token)
+  expect(claims).toMatchObject({ vct: 'urn:yigongli:certificate:1', title: '老年人优待证', name: '李*香', office, number, edition: 1 })
+  expect(`${text}${JSON.stringify(claims)}`).not.toContain(person.identityNumber)
+  expect(await stranger(again.token), 'fetched twice at once, it is one edition').toEqual(claims)
+  expect(await judged(token)).toBe('GENUINE')
+
+  const { jwks } = await place.stranger.call(contract.getCertificateIssuer)
+  // The letter next to it: at the end of the signature that changes none of its bytes.
+  const changed = Array.from(
+    token,
+    (letter, n) => token.slice(0, n) + String.fromCodePoint((letter.codePointAt(0) ?? 0) + 1) + token.slice(n + 1),
+  )
+  const verdicts = await Promise.all(changed.map((one) => verifyCertificate(one, jwks.keys, fetchList, new Date())))
+  expect(new Set(verdicts.map(({ outcome }) => outcome))).toEqual(new Set(['NOT_OURS']))
+  await expect(stranger(`${token.slice(0, -20)}${token.at(-20) === 'A' ? 'B' : 'A'}${token.slice(-19)}`)).rejects.toThrow(/Signature/)
+})
+
+test('it is not called genuine without a list, by an old one, or by that of another county', async () => {
+  const { token } = await printed((await seniorCard()).id)
+  expect(await judged(token, new Date(), () => Promise.resolve(''))).toBe('UNCHECKED')
+  expect(await judged(token, new Date(Date.now() + 2 * 86_400_000))).toBe('UNCHECKED')
+  const body = { procedure: 'senior-card', version: 1, areaCode: '530102001000', answers: { person: personCalled('李阿普') } }
+  await printed((await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })).id)
+  expect(await judged(token, new Date(), (uri) => fetchList(uri.replace('532530', '530102')))).toBe('UNCHECKED')
+  expect(await place.stranger.refusal(contract.getCertificateStatuses, { params: { county: '532530', list: 7 } })).toMatchObject({
+    status: 404,
+  })
+})
+
+test('issued again, the one before is void; an act counts once, and a holder does not go on for ever', async () => {
+  const { id, number } = await seniorCard()
+  const first = await printed(id)
+  const asked = lost(id)
+  await Promise.all([resident.call(contract.reissueMyCertificate, asked), resident.call(contract.reissueMyCertificate, asked)])
+  expect(await resident.refusal(contract.reissueMyCertificate, { ...asked, body: { reason: '损坏' } })).toMatchObject({ code: 'ID_TAKEN' })
+  const second = await printed(id)
+  expect([await judged(first.token), await judged(second.token)]).toEqual(['REPLACED', 'GENUINE'])
+  await expect(stranger(first.token)).rejects.toThrow('Status is not valid')
+  expect(await stranger(second.token)).toMatchObject({ edition: 2 })
+  expect(second.text).toContain('补发第1次')
+
+  const other = await place.signIn('MEMBER', '甲村党支部', { name: '别人' })
+  expect(await other.refusal(contract.reissueMyCertificate, lost(id))).toMatchObject({ status: 404 })
+  const { certificate } = await place.stranger.call(contract.getFollowedCertificate, { params: { number }, secret })
+  expect(certificate).toMatchObject({ state: 'VALID', changes: [{ state: 'REPLACED', reason: '遗失' }], may: { reissue: false } })
+  for (let n = 0; n < 4; n += 1) await resident.call(contract.reissueMyCertificate, lost(id))
+  expect((await resident.refusal(contract.reissueMyCertificate, lost(id))).detail).toContain('已经补发过5次')
+  expect((await clerk.person.call(contract.reissueCertificate, act(clerk, id, '本人到窗口申请'))).certificate?.edition).toBe(7)
+})
+
+test('the head of the office that issued it takes it back, but not their own; its holder reads why, and what they can do', async () => {
+  const { id } = await seniorCard()
+  const { token } = await printed(id)
+  expect(await clerk.person.refusal(contract.takeBackCertificate, act(clerk, id, '不符'))).toMatchObject({ status: 403 })
+  const elsewhere = await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  expect(await elsewhere.person.refusal(contract.takeBackCertificate, act(elsewhere, id, '不符'))).toMatchObject({ status: 404 })
+  expect((await chief.person.refusal(contract.takeBackCertificate, act(chief, id, ' '))).fields[0]?.path).toBe('body.reason')
+  const own = await seniorCard(personCalled('镇主任'))
+  expect(await chief.person.refusal(contract.takeBackCertificate, act(chief, own.id, '不符'))).toMatchObject({ code: 'SAME_PERSON' })
+
+  await chief.person.call(contract.takeBackCertificate, act(chief, id, '冒用他人身份证号'))
+  expect(await judged(token)).toBe('TAKEN_BACK')
+  await expect(stranger(token)).rejects.toThrow('Status is not valid')
+  const decision = await printed(id)
+  expect(decision.token).toBe('')
+  expect(decision.text).toMatch(/撤销决定书.*冒用他人身份证号。.*行政复议/)
+  const told = (await resident.call(listNotifications, { query: {} })).items.find(({ title }) => title.zh === '老年人优待证已撤销')
+  expect(told?.body.zh).toContain('行政复议')
+  expect(JSON.stringify(await resident.call(listWhoLooked))).toContain('撤销证照')
+  expect(await resident.refusal(contract.reissueMyCertificate, lost(id))).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('granted on a promise, it verifies until the promise was found untrue', async () => {
+  const answers = { applicant: personCalled('王小二'), businessName: '小二理发店', premises: '村口', delivery: 'ELECTRONIC', promise: true }
+  const body = { procedure: 'service.public-hygiene', version: 1, areaCode: village, answers }
+  const { id } = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+  const [officer, head] = [await deskAt(place, '段卫健', county, 'HEALTH'), await deskAt(place, '孙局长', county, 'HEALTH', 'AGENCY_HEAD')]
+  await clerk.take(id, 'accept')
+  const { text, token } = await printed(id)
+  expect(text).toMatch(/申请人的承诺.*小二理发店/)
+  const { office } = await stranger(token)
+  expect(office, 'of the office that decides, not of the window that accepted it').toContain('卫')
+  expect(await chief.person.refusal(contract.takeBackCertificate, act(chief, id, '不符'))).toMatchObject({ code: 'WRONG_STATE' })
+
+  await officer.take(id, 'check', { fits: false })
+  await place.catchUp()
+  expect(await judged(token), 'nothing is decided yet').toBe('GENUINE')
+  await head.take(id, 'revoke', { reason: '没有消毒设施' })
+  await place.catchUp()
+  expect(await judged(token)).toBe('TAKEN_BACK')
+  expect((await printed(id)).text).toMatch(/撤销决定书.*没有消毒设施/)
+})
+
+test('taken back before it was delivered or checked, it is handed over no more and waits for nobody', async () => {
+  const [officer, head] = [await deskAt(place, '白卫健', county, 'HEALTH'), await deskAt(place, '钱局长', county, 'HEALTH', 'AGENCY_HEAD')]
+  for (const promise of [false, true]) {
+    const answers = { applicant: personCalled('王小三'), businessName: '小三理发店', premises: '村口', delivery: 'WINDOW', promise }
+    const id = await clerk.open('service.public-hygiene', answers, village)
+    await clerk.take(id, 'accept')
+    if (!promise) await officer.take(id, 'examine', { fits: true }).then(() => head.take(id, 'grant'))
+    await head.person.call(contract.takeBackCertificate, act(head, id, '材料造假'))
+    expect(await (promise ? officer.refused(id, 'check', { fits: true }) : clerk.refused(id, 'hand'))).toContain('证照已撤销')
+    expect([...(await clerk.waiting()), ...(await officer.waiting())].join()).not.toContain('卫生')
+  }
+})
+
+test('a ruling says what was found and what is ordered', async () => {
+  const answers = { applicant: personCalled('盘老大'), otherSide: '邓老二', site: '上寨水田', story: '田埂被挪了', delivery: 'ELECTRONIC' }
+  const body = { procedure: 'service.land-dispute', version: 1, areaCode: village, answers }
+  const { id } = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+  await clerk.take(id, 'accept')
+  await clerk.take(id, 'examine', { fits: true })
+  expect(await chief.refused(id, 'grant')).toBe('body.answers.established')
+  await chief.take(id, 'grant', { established: '田埂向东挪了两米', ordered: '以原田埂为界，十五日内恢复' })
+  expect((await printed(id)).text).toMatch(/邓老二.*田埂向东挪了两米.*决定如下.*以原田埂为界，十五日内恢复。.*行政复议/)
+})
+
+test('erasing its case leaves the paper valid and its reasons unreadable; it can still be taken back', async () => {
+  const { id } = await seniorCard()
+  await resident.call(contract.reissueMyCertificate, lost(id))
+  const { token } = await printed(id)
+  const params = { organisationId: chief.organisationId, caseId: id }
+  await chief.person.call(cases.eraseCase, { params, purpose: '本人要求' })
+  expect(await judged(token)).toBe('GENUINE')
+  const { certificate } = await chief.person.call(contract.getCertificate, { params })
+  expect(certificate).toMatchObject({ changes: [{ reason: '' }], may: { reissue: false, takeBack: true } })
+  await chief.person.call(contract.takeBackCertificate, act(chief, id, '发错了'))
+  expect(await judged(token)).toBe('TAKEN_BACK')
+  expect(await place.inside((ctx) => ctx.query(sql`select from platform.audit where purpose = '发错了'`))).toHaveLength(1)
+})
+
+test('the papers on the way say what held on their day: pages and originals, limits and fees', async () => {
+  const fileId = randomUUID()
+  const photo = await sharp({ create: { width: 8, height: 8, channels: 3, background: 'white' } })
+    .png()
+    .toBuffer()
+  await clerk.person.call(putFile, { params: { fileId }, query: { name: 'a.png' }, body: photo })
+  const scans = [{ fileId, name: 'a.png', mediaType: 'image/png' }]
+  const child = { childName: '李小禾', childBorn: dayOf(new Date()), childSex: 'FEMALE', delivery: 'ELECTRONIC' }
+  const answers = {
+    applicant: personCalled('李阿香'),
+    ...child,
+    situations: ['unmarriedWithFather'],
+    scans,
+    originals: ['parentage-report'],
+  }
+  const caseId = await clerk.open('service.birth-registration', answers, village)
+  const params = { organisationId: clerk.organisationId, caseId }
+  const papers = async () => {
+    const { entries } = await clerk.person.call(cases.getCase, { params })
+    const fetching = entries.slice(0, 2).map(({ id }) => clerk.person.ask(getCasePaper, { params: { ...params, entryId: id } }))
+    return (await Promise.all(fetching)).map(({ body }) => readPdf(body as Buffer).text)
+  }
+  await clerk.take(caseId, 'accept')
+  const then = await papers()
+  expect(then[0]).toMatch(/收件回执.*扫描件1页.*收取的原件.*亲子.*收件不是受理/)
+  expect(then[1]).toMatch(/受理通知书.*承诺办结2个工作日，\d+年.*法定期限.*不收费/)
+  await clerk.take(caseId, 'stop', { reason: '已在别处登记' })
+  expect(await papers()).toEqual(then)
+  const form = await place.stranger.ask(getProcedurePaper, { params: { code: 'service.identity-card-replacement' } })
+  expect(readPdf(form.body as Buffer).text).toContain('收费：40.00元')
+})
+
+test('after a change of key both verify; once the old one is dropped, its holder fetches the paper again', async () => {
+  const { id } = await seniorCard()
+  const old = await printed(id)
+  const [path, keys, next] = [keyFileOf(undefined, place.dataDir), readKeys(undefined, place.dataDir), newKey()]
+  const held = async (certificate: Record<string, string>) => {
+    writeKeys(path, { ...keys, certificate })
+    await expect.poll(() => place.house.services.secrets.certificates.length, { timeout: 10_000 }).toBe(Object.keys(certificate).length)
+  }
+  await held({ ...keys.certificate, 2: next })
+  const anew = await printed(id)
+  expect([await judged(old.token), await judged(anew.token)]).toEqual(['GENUINE', 'GENUINE'])
+  await held({ 2: next })
+  expect([await judged(old.token), await judged(anew.token)]).toEqual(['NOT_OURS', 'GENUINE'])
+
+  const { certificate: _, ...earlier } = keys
+  writeKeys(`${path}.earlier`, earlier as typeof keys)
+  const { certificates, certifiers } = new Secrets(readKeys(`${path}.earlier`, place.dataDir))
+  expect(certificates, 'a key file from before there were certificates serves').toHaveLength(1)
+  expect(certificates[0]?.publicKey.x).not.toBe(certifiers[0]?.publicKey.x)
+})
+
+test('it is valid to the end of the last day that its paper names, and is not issued again after that', async () => {
+  const station = await deskAt(place, '普代办', village)
+  const body = {
+    procedure: 'service.residence-proof',
+    version: 1,
+    areaCode: village,
+    answers: { applicant: personCalled('白阿妹'), purpose: '入学' },
+  }
+  const { id } = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+  await station.take(id, 'issue')
+  const { text, token } = await printed(id)
+  const last = addDays(addMonths(dayOf(new Date()), 3), -1)
+  expect(text).toContain(`至${last.replace(/-0?(\d+)-0?(\d+)/, '年$1月$2日')}`)
+  const [evening, after] = [`${last}T23:59:00+08:00`, `${addDays(last, 1)}T00:00:00+08:00`]
+  expect(await judged(token, new Date(after))).toBe('EXPIRED')
+  setClock(evening)
+  expect(await judged(token)).toBe('GENUINE')
+  setClock(after)
+  expect((await resident.refusal(contract.reissueMyCertificate, lost(id))).detail).toContain('已过有效期')
+
+  setClock(`${addDays(last, 5)}T10:00:00+08:00`)
+  await doWhole(place.house, 'cases.pack')
+  expect(await place.inside((ctx) => ctx.query(sql`select from cases.packed where case_id = ${id}`))).toHaveLength(1)
+  const packed = await printed(id)
+  expect([packed.text, packed.token.split('.')[1]], 'packed, its case gives the same').toEqual([text, token.split('.')[1]])
+})

@@ -1,0 +1,125 @@
+/** Issuing again 补发 and taking back 撤销: each ends the present edition. */
+import { moveByItself, refuseOwn, sealAnswers } from '#modules/core/cases'
+import { cannot, type Context, DomainError, notify, type Projection, type Sentence, type Services, sql } from '#platform'
+import { findProcedure } from '#procedures/definitions'
+import { count, dayOf, everywhere } from '#rules'
+import { type Certificate, isUndone, putEdition, stateNow } from './certificate.ts'
+
+interface Act {
+  actId: string
+  reason: string
+}
+
+type Ended = 'REPLACED' | 'TAKEN_BACK'
+
+const takenBack = () => cannot('WRONG_STATE', '这份证照已经撤销。', 'This certificate has been taken back.')
+
+/** Why it cannot be issued again now. @param byIssuer the office that issued it does it, as often as it sees fit */
+export function refusalOfReissue(ctx: Context, certificate: Certificate, byIssuer: boolean): DomainError | undefined {
+  const state = stateNow(ctx, certificate)
+  if (certificate.whole.key === undefined) return new DomainError('ENDED')
+  if (state === 'TAKEN_BACK') return takenBack()
+  if (state === 'EXPIRED') return cannot('WRONG_STATE', '已过有效期，不能补发，请重新申请。', 'It has expired; apply for a new one.')
+  const most = count('SVC-CERTIFICATE', 'reissues', everywhere)
+  if (byIssuer || certificate.earlier.length < most) return undefined
+  const { name } = certificate.issuer
+  return cannot('WRONG_STATE', `已经补发过${most}次，再要补发请找${name}。`, `It was issued again ${most} times; ask ${name} for another.`)
+}
+
+/** @throws DomainError WRONG_STATE, ENDED when the case was erased, ID_TAKEN */
+export async function reissue(ctx: Context, certificate: Certificate, act: Act, byIssuer: boolean): Promise<void> {
+  if (wasDone(certificate, act, 'REPLACED')) return
+  const refusal = refusalOfReissue(ctx, certificate, byIssuer)
+  if (refusal !== undefined) throw refusal
+  const { whole, present, issuer } = certificate
+  await end(ctx, certificate, act, 'REPLACED')
+  await putEdition(ctx, whole, { edition: present.edition + 1, place: null, office: issuer.name, issuedAt: ctx.now.toISOString() })
+  await tellHolder(ctx, certificate, act, {
+    title: { zh: '已补发', en: 'issued again' },
+    body: { zh: '原来的那份已经作废，请下载或打印新的。', en: 'The earlier one is void; fetch or print the new one.' },
+  })
+}
+
+/**
+ * A case that still runs ends with it, by its step `takeBack`. Source: 行政许可法 69; the remedy 行政复议法 20, 行政诉讼法 46.
+ * @throws DomainError WRONG_STATE, SAME_PERSON, ID_TAKEN
+ */
+export async function takeBack(ctx: Context, keys: Services, certificate: Certificate, act: Act): Promise<void> {
+  if (wasDone(certificate, act, 'TAKEN_BACK')) return
+  if (certificate.present.state !== 'VALID') throw takenBack()
+  await refuseOwn(ctx, certificate.whole, true)
+  await end(ctx, certificate, act, 'TAKEN_BACK')
+  await moveByItself(ctx, keys, certificate.whole, 'takeBack')
+  await tellHolder(ctx, certificate, act, {
+    title: { zh: '已撤销', en: 'taken back' },
+    body: {
+      zh: '点开看理由和决定书。不服可以在 60 天内申请行政复议，或者 6 个月内向法院起诉。',
+      en: 'Open it for the reason and the decision. You may ask for a review within 60 days, or go to court within 6 months.',
+    },
+  })
+}
+
+/** Is this very act on record? @throws DomainError ID_TAKEN when another has its id */
+function wasDone({ whole, earlier, present }: Certificate, { actId, reason }: Act, state: Ended): boolean {
+  const before = [...earlier, present].find((edition) => edition.actId === actId)
+  if (before === undefined) return false
+  if (before.state !== state || (whole.key !== undefined && before.reason !== reason)) throw new DomainError('ID_TAKEN')
+  return true
+}
+
+async function end(ctx: Context, { whole, present, issuer }: Certificate, { actId, reason }: Act, state: Ended): Promise<void> {
+  const { county, id, key, applicantId } = whole
+  await putEdition(ctx, whole, present)
+  await ctx.query(sql`
+    update certificates.edition set state = ${state}, ended_on = ${dayOf(ctx.now)}, act_id = ${actId}, reason = ${key === undefined ? null : sealAnswers(key, actId, { reason })}
+    where county = ${county} and case_id = ${id} and edition = ${present.edition}`)
+  // An erased case has no key to keep the reason under: it stands in the audit.
+  const by = key === undefined ? { ...ctx.caller, purpose: reason } : ctx.caller
+  const more = { person: applicantId ?? id, data: { edition: present.edition }, by }
+  if (state === 'REPLACED') ctx.happened('certificates.certificate.reissued', { ...issuer, county }, id, more)
+  else ctx.happened('certificates.certificate.takenBack', { ...issuer, county }, id, more)
+}
+
+/** Not of what they did themselves. The reason is personal, and stays in the case. */
+async function tellHolder(
+  ctx: Context,
+  { whole, title }: Certificate,
+  { actId }: Act,
+  told: { title: Sentence; body: Sentence },
+): Promise<void> {
+  const accounts = await ctx.query(sql<{ id: string }>`
+    select id from platform.account where person_id = ${whole.applicantId} and closed_at is null and id <> ${ctx.account.id}`)
+  await notify(
+    ctx,
+    accounts.map(({ id }) => ({
+      accountId: id,
+      kind: 'certificates.changed',
+      title: { zh: `${title.zh}${told.title.zh}`, en: `${title.en}: ${told.title.en}` },
+      body: told.body,
+      because: { zh: '这是您申请的。', en: 'You applied for it.' },
+      href: `/cases/${whole.id}`,
+      once: `certificates.changed:${whole.id}:${actId}`,
+      insteadOf: `certificates.changed:${whole.id}`,
+    })),
+  )
+}
+
+/** A case that ends refused or withdrawn takes its certificate with it; `cases` tells its holder. */
+export const followCases: Projection = {
+  name: 'certificates.follow',
+  listens: ['cases.case.moved'],
+  async apply(ctx, events) {
+    const closed = await ctx.query(sql<{ county: string; id: string; procedure: string; version: number; state: string; closedOn: string }>`
+      select distinct k.county, k.id, k.procedure, k.version, k.state, k.closed_on
+      from unnest(${events.map(({ county }) => county)}::text[], ${events.map(({ subjectId }) => subjectId)}::uuid[]) as m(county, id)
+      join certificates.edition e on e.county = m.county and e.case_id = m.id and e.state = 'VALID'
+      join cases.case k on k.county = e.county and k.id = e.case_id and k.closed_on is not null`)
+    for (const { county, id, procedure, version, state, closedOn } of closed) {
+      if (!isUndone(findProcedure(procedure, version)?.states[state]?.end)) continue
+      await ctx.query(sql`
+        update certificates.edition set state = 'TAKEN_BACK', ended_on = ${closedOn} where county = ${county} and case_id = ${id} and state = 'VALID'`)
+    }
+  },
+  // What was taken back stays so.
+  async reset() {},
+}

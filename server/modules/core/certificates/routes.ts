@@ -1,0 +1,103 @@
+import { readAt, readShown, type Whole } from '#modules/core/cases'
+import { followCase, getMyCase } from '#contract/core/cases'
+import * as contract from '#contract/core/certificates'
+import type { Operation, ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import { type Call, cannot, type Context, handle, type Handled, type Node, type Services } from '#platform'
+import { type Certificate, findCertificate, holdCase, stateNow } from './certificate.ts'
+import { refusalOfReissue, reissue, takeBack } from './change.ts'
+import { publicKeys, signList } from './signing.ts'
+
+/** Who somebody is to a certificate. `holder`: who applied, or the counter that did it for them. */
+type Part = 'head' | 'issuer' | 'holder' | 'onlooker'
+
+interface Read {
+  whole: Whole
+  certificate: Certificate | undefined
+  part: Part
+}
+
+export function routes(services: Services): Handled[] {
+  /** A case that an operation of `cases` shows to the caller. A receipt may have been lost with the certificate: its secret only reads. */
+  async function readBy(
+    ctx: Context,
+    read: Operation,
+    { caller, network, params }: Pick<Call<Operation>, 'caller' | 'network' | 'params'>,
+  ): Promise<Read> {
+    const shown = (await services.perform(ctx, read, caller, { params, network })) as ReturnsOf<typeof getMyCase>
+    const whole = await readShown(ctx, services, shown)
+    const isHolder = read === getMyCase && whole.applicantId !== null && whole.applicantId === ctx.account.personId
+    return { whole, certificate: await findCertificate(ctx, whole), part: isHolder ? 'holder' : 'onlooker' }
+  }
+
+  async function readAtOffice(ctx: Context, node: Node, caseId: string): Promise<Read> {
+    const { whole, reader } = await readAt(ctx, services, node, caseId)
+    const certificate = await findCertificate(ctx, whole)
+    const may = (permission: 'take:case' | 'decide:case') => holds(ctx.post.role, permission, ctx.post.node.id === node.id)
+    if (certificate?.issuer.id === node.id && may('take:case')) return { whole, certificate, part: may('decide:case') ? 'head' : 'issuer' }
+    const serves = may('take:case') && reader.sides.some((side) => whole.defined.sides[side] === 'applicant')
+    return { whole, certificate, part: serves ? 'holder' : 'onlooker' }
+  }
+
+  return [
+    handle(contract.getMyCertificate, async (ctx, call) => shownAs(ctx, await readBy(ctx, getMyCase, call))),
+    handle(contract.getFollowedCertificate, async (ctx, call) => shownAs(ctx, await readBy(ctx, followCase, call))),
+    handle(contract.getCertificate, async (ctx, { node, params }) => shownAs(ctx, await readAtOffice(ctx, node, params.caseId))),
+    handle(contract.reissueMyCertificate, async (ctx, { params: { caseId, actId }, body, ...call }) => {
+      await holdCase(ctx, caseId)
+      const read = await readBy(ctx, getMyCase, { ...call, params: { caseId } })
+      await reissue(ctx, mustBe(read, ['holder']), { actId, ...body }, false)
+      return shownAfter(ctx, read)
+    }),
+    handle(contract.reissueCertificate, async (ctx, { node, params: { caseId, actId }, body }) => {
+      await holdCase(ctx, caseId)
+      const read = await readAtOffice(ctx, node, caseId)
+      await reissue(ctx, mustBe(read, ['head', 'issuer', 'holder']), { actId, ...body }, read.part !== 'holder')
+      return shownAfter(ctx, read)
+    }),
+    handle(contract.takeBackCertificate, async (ctx, { node, params: { caseId, actId }, body }) => {
+      await holdCase(ctx, caseId)
+      const read = await readAtOffice(ctx, node, caseId)
+      await takeBack(ctx, services, mustBe(read, ['head']), { actId, ...body })
+      return shownAfter(ctx, read)
+    }),
+    handle(contract.getCertificateIssuer, (_ctx, { origin }) => publicKeys(services, origin)),
+    handle(contract.getCertificateStatuses, async (ctx, { params, origin, answer }) => {
+      answer.bytes(Buffer.from(await signList(ctx, services, params, origin)), 'application/statuslist+jwt')
+      return undefined
+    }),
+  ]
+}
+
+/** @throws DomainError WRONG_STATE when there is none, or it is not up to them */
+function mustBe({ certificate, part }: Read, parts: readonly Part[]): Certificate {
+  if (certificate === undefined) throw cannot('WRONG_STATE', '这个办件没有发过证照。', 'This case has given no certificate.')
+  if (parts.includes(part)) return certificate
+  const { name } = certificate.issuer
+  throw cannot('WRONG_STATE', `这份证照是${name}发的，请找发证机关办理。`, `${name} issued this certificate; ask there.`)
+}
+
+const shownAfter = async (ctx: Context, read: Read) => shownAs(ctx, { ...read, certificate: await findCertificate(ctx, read.whole) })
+
+function shownAs(ctx: Context, { certificate, part }: Read): ReturnsOf<typeof contract.getCertificate> {
+  if (certificate === undefined) return { certificate: null }
+  const { entryId, title, validFrom, validUntil, earlier, present } = certificate
+  return {
+    certificate: {
+      entryId,
+      title,
+      office: present.office,
+      state: stateNow(ctx, certificate),
+      edition: present.edition,
+      validFrom,
+      validUntil,
+      changes: [...earlier, present].flatMap(({ state, endedOn: on, reason }) =>
+        state === 'VALID' || on === null ? [] : [{ state, on, reason }],
+      ),
+      may: {
+        reissue: part !== 'onlooker' && refusalOfReissue(ctx, certificate, part !== 'holder') === undefined,
+        takeBack: part === 'head' && present.state === 'VALID',
+      },
+    },
+  }
+}

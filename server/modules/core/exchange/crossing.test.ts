@@ -1,0 +1,203 @@
+/** What crosses: the tree and the roster in, a notice out, and its days back. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { getExchange, makePackage, unpackPackage } from '#contract/core/exchange'
+import { getMember, listMembers, putMember, transferMember } from '#contract/directory/members'
+import { getOrganisation, putChange } from '#contract/directory/organisations'
+import type { BodyIn } from '#contract/operation'
+import { getShown, listShown } from '#contract/core/publicCases'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { copyRosters, keepRoster } from '#modules/directory/members'
+import { copiesOf, keepCopy } from '#modules/directory/organisations'
+import { setClock, sql } from '#platform'
+import { dayOf } from '#rules'
+import { agreed } from '../../../test/approvals.ts'
+import { carry, officersOf, pair } from '../../../test/exchange.ts'
+import { memberBody } from '../../../test/membership.ts'
+import { sendRosters } from '../../../test/roster.ts'
+import { noticesShown, release, shownSince, withdrawNotice } from './notice.ts'
+import { rosters } from './roster.ts'
+import { isAtTop } from './status.ts'
+
+let outer: OpenTestHouse
+let inner: OpenTestHouse
+/** Of the organisation department: outside, and inside. */
+let office: Person
+let reader: Person
+let members: string[]
+
+const disc = async () => {
+  await sendRosters(outer.house)
+  await carry(outer, inner)
+}
+const at = (name: string) => ({ organisationId: outer.node(name).id })
+const totalAt = async (name: string) => (await reader.call(listMembers, { params: at(name), query: {} })).total
+
+/** What both zones are to know alike. */
+const known = (home: OpenTestHouse) =>
+  home.inside(async (ctx) => {
+    const all = await ctx.query(sql<{ id: string }>`select id from organisations.organisation`)
+    const copies = await copiesOf(
+      ctx,
+      all.map(({ id }) => id),
+    )
+    const tallies = await ctx.query(sql`select organisation_id, path, all_members from members.tally where all_members > 0 order by path`)
+    return { copies, rosters: await copyRosters(ctx, home.house.services.secrets, copies), tallies }
+  })
+
+beforeAll(async () => {
+  outer = await openTestHouse()
+  inner = await openTestHouse([], { zone: 'intranet', spoilt: true })
+  members = await outer.addMembers('甲村党支部', 3)
+  office = await outer.signIn('ORG_DEPARTMENT', '省委')
+  await pair(outer, inner)
+  await disc()
+  reader = await inner.signIn('ORG_DEPARTMENT', outer.node('省委'))
+})
+afterAll(async () => {
+  await inner.close()
+  await outer.close()
+})
+
+describe('the tree and the roster', () => {
+  test('are read inside as outside, without telephones and addresses, and under other keys', async () => {
+    const params = { ...at('乙村党支部'), memberId: randomUUID() }
+    const secretary = await outer.signIn('BRANCH_SECRETARY', '乙村党支部')
+    await secretary.call(putMember, { params, body: memberBody({ phone: '19700000009', address: '乙村三组', work: '务农' }) })
+    await disc()
+    expect(await known(inner)).toEqual(await known(outer))
+    expect(await totalAt('甲县委')).toBe(4)
+    expect(await reader.call(getMember, { params })).toMatchObject({ name: '张建国', phoneMasked: '', address: '', work: '' })
+    const { sealed } = await inner.inside((ctx) =>
+      ctx.get(sql<{ sealed: Buffer }>`select identity_sealed as sealed from members.member where id = ${params.memberId}`),
+    )
+    expect(() => outer.house.services.secrets.open(sealed)).toThrow(Error)
+  })
+
+  test('follow a member into another county, whichever roster comes last', async () => {
+    const before = await known(outer)
+    const params = { ...at('甲村党支部'), memberId: members[0] ?? '' }
+    await office.call(transferMember, { params, body: { branchId: outer.node('丙村党支部').id, since: dayOf(new Date()) } })
+    await disc()
+    expect([await totalAt('甲县委'), await totalAt('乙县委')]).toEqual([3, 1])
+    const old = outer.node('甲村党支部')
+    await inner.inside((ctx) => keepRoster(ctx, inner.house.services.secrets, old, before.rosters.get(old.id) ?? []))
+    expect(await known(inner)).toEqual(await known(outer))
+  })
+
+  test('follow a township to another superior, with all below it', async () => {
+    const today = dayOf(new Date())
+    const change = { kind: 'MOVE', newParentId: outer.node('省委').id } as const
+    const { version } = await office.call(getOrganisation, { params: at('甲镇党委'), query: {} })
+    const body: BodyIn<typeof putChange> = { documentNo: '省发1号', decidedOn: today, effectiveOn: today, version, change }
+    const params = { ...at('甲镇党委'), changeId: randomUUID() }
+    await agreed(await outer.signIn('ORG_DEPARTMENT', '省委'), () => office.call(putChange, { params, body }))
+    await disc()
+    expect(await known(inner)).toEqual(await known(outer))
+    expect([await totalAt('甲县委'), await totalAt('甲镇党委')]).toEqual([0, 3])
+  })
+
+  test('never take the top from the officers, nor give it to others', async () => {
+    const { copies } = await known(outer)
+    const arriving = async (name: string, more: object) => {
+      const { id, ...copy } = copies.find((one) => one.id === outer.node(name).id) ?? expect.unreachable()
+      return inner.inside(async (ctx) => {
+        await rosters.receive(ctx, inner.house.services, id, { ...copy, members: [], ...more })
+        throw new Error('taken')
+      })
+    }
+    const [top, county] = [outer.node('省委'), outer.node('乙县委')]
+    for (const lie of [{ dissolvedOn: '2026-01-01' }, { path: `${county.path}${top.path}` }, { parentId: county.id }])
+      await expect.soft(arriving('省委', lie)).rejects.toMatchObject({ code: 'REFUSED' })
+    for (const path of [county.path.slice(top.path.length), `${top.path}other/`])
+      await expect.soft(arriving('乙县委', { path })).rejects.toMatchObject({ code: 'REFUSED' })
+    // With a post at it, it comes under nobody else.
+    await inner.signIn('PERSONNEL_HEAD', county)
+    const { id, path } = outer.node('甲县委')
+    await expect(arriving('乙县委', { parentId: id, path: `${path}${county.path.slice(top.path.length)}` })).rejects.toMatchObject({
+      code: 'REFUSED',
+    })
+    // Nor into another county, by which its files are found and its quotas go.
+    await expect(arriving('乙县委', { county: '530000' })).rejects.toMatchObject({ code: 'REFUSED' })
+    await expect(arriving('乙县委', { dissolvedOn: '2026-01-01' })).rejects.toMatchObject({ code: 'REFUSED' })
+    // Its superior is still on the way.
+    expect(isAtTop({ ...county, parentId: null })).toBe(false)
+  })
+
+  test('become the same tree when those below arrive first', async () => {
+    const { copies } = await known(outer)
+    await inner.inside(async (ctx) => {
+      for (const table of ['affiliation', 'organisation']) await ctx.query(sql`delete from ${sql.table(`organisations.${table}`)}`)
+      for (const { id, ...copy } of copies.toReversed()) await keepCopy(ctx, id, copy)
+    })
+    expect((await known(inner)).copies).toEqual(copies)
+  })
+})
+
+describe('a notice', () => {
+  const id = randomUUID()
+  // From a Monday to the next: five working days after the first.
+  const days = { fromOn: '2026-03-02', untilOn: '2026-03-09' }
+  const released = (more = {}) =>
+    inner.inside((ctx) =>
+      release(ctx, inner.house.services, { id, ...at('甲县委'), title: '公示', text: '李明，1980年3月生。', ...days, ...more }),
+    )
+  const titlesOn = async (day: string, county = '532530') => {
+    setClock(`${day}T10:00:00+08:00`)
+    return (await outer.stranger.call(listShown, { query: { county } })).items.map(({ name }) => name)
+  }
+  const stood = () => inner.inside((ctx) => shownSince(ctx, id))
+
+  test('with an identity number, a mobile number or a birthday is not released', async () => {
+    await expect(released({ text: '电话 13812345678' })).rejects.toMatchObject({
+      fields: [{ path: 'body.text' }],
+      sentence: { zh: '公开的内容里不能有个人手机号，请改留办公电话。' },
+    })
+    await expect(released({ untilOn: '2026-03-01' })).rejects.toMatchObject({ fields: [{ path: 'body.untilOn' }] })
+  })
+
+  test('that comes late is read by anybody from that day, loses no working day, and the intranet learns its days', async () => {
+    expect(await titlesOn('2026-03-04')).toEqual([])
+    await released()
+    await carry(inner, outer)
+    expect(await stood()).toBeUndefined()
+    await carry(outer, inner)
+    expect(await stood()).toEqual({ fromOn: '2026-03-04', untilOn: '2026-03-11' })
+    expect(await outer.stranger.call(getShown, { params: { caseId: id } })).toMatchObject({
+      text: '李明，1980年3月生。',
+      until: '2026-03-11',
+    })
+    expect([await titlesOn('2026-03-11'), await titlesOn('2026-03-11', '530602'), await titlesOn('2026-03-12')]).toEqual([['公示'], [], []])
+    expect((await outer.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
+  })
+
+  test('is not believed to have stood before it was released, or for fewer days', async () => {
+    const { contentHash } = await inner.inside((ctx) => ctx.get(sql<{ contentHash: string }>`select content_hash from exchange.notice`))
+    for (const lie of [{ fromOn: '2020-03-02' }, { untilOn: '2026-03-03' }]) {
+      await inner.inside((ctx) => noticesShown.receive(ctx, inner.house.services, id, { ...days, ...lie, contentHash }))
+      expect(await stood()).toBeUndefined()
+    }
+  })
+
+  test('that is corrected counts its days anew, and one that is taken back is gone', async () => {
+    await released({ title: '更正公示', fromOn: '2026-03-16', untilOn: '2026-03-23' })
+    expect(await stood()).toBeUndefined()
+    await carry(inner, outer)
+    expect([await titlesOn('2026-03-13'), await titlesOn('2026-03-16')]).toEqual([[], ['更正公示']])
+    await inner.inside((ctx) => withdrawNotice(ctx, inner.house.services, id))
+    await carry(inner, outer)
+    expect(await titlesOn('2026-03-16')).toEqual([])
+  })
+})
+
+test('a withdrawal that is kept back is shown as one', async () => {
+  const [{ maker, approver }, { services }] = [await officersOf(inner), inner.house]
+  const [id, params] = [randomUUID(), { packageId: randomUUID() }]
+  await inner.inside(async (ctx) => {
+    await release(ctx, services, { id, ...at('甲县委'), title: '公示', text: '李明。', fromOn: '2026-03-02', untilOn: '2026-03-09' })
+    await withdrawNotice(ctx, services, id)
+  })
+  await maker.call(makePackage, { params, body: {} })
+  await maker.call(unpackPackage, { params, body: { keptBack: [{ stream: 'notice', key: id }] } })
+  expect((await approver.call(getExchange)).keptBack.find(({ key }) => key === id)?.line).toBeNull()
+})

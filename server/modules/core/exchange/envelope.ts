@@ -1,0 +1,151 @@
+/**
+ * A package as a file of five lines: the format's name, the manifest, the letter encrypted to both zones (JWE, RFC 7516), Ed25519 signatures of those
+ * three, and SHA-256 of those four. The sum tells bad luck from bad will. Nothing is decrypted before the signature of a known zone holds.
+ */
+import { createHash, createPublicKey, verify } from 'node:crypto'
+import { GeneralEncrypt, generalDecrypt, type GeneralJWE } from 'jose'
+import { z } from 'zod'
+import { mostBytes, type Zone, zones } from '#contract/core/exchange'
+import type { Secrets } from '#platform'
+import { faultOf, type Finding, type Item, type Mark, type Receipt } from './protocol.ts'
+
+const format = 'yigongli exchange 1'
+const Stamp = z.int().min(0)
+/** What the database can hold. */
+const words = (max: number) =>
+  z
+    .string()
+    .max(max)
+    .refine((text) => text.isWellFormed() && !text.includes('\0'))
+const Coordinate = z.base64url().length(43)
+
+/** The public keys of a zone: all that it signs with, and the one that is written to. */
+const Card = z.strictObject({
+  zone: z.enum(zones),
+  signers: z.array(words(200)).min(1).max(32),
+  key: z.strictObject({ kty: z.literal('EC'), crv: z.literal('P-256'), x: Coordinate, y: Coordinate, kid: Coordinate }),
+})
+export type Card = z.output<typeof Card>
+
+/** Number 0 is a receipt by itself. `to` is the `kid` of the key it is for. */
+const Manifest = z.strictObject({ from: Card, to: Coordinate, number: z.int().min(0).max(1_000_000), stamp: Stamp, previous: Stamp })
+
+const Letter = z.strictObject({
+  /** Its receipt as eight characters, known only to who could open it. */
+  code: words(8),
+  receipt: z.strictObject({ stamp: Stamp, runs: z.array(z.tuple([Stamp, Stamp])).max(10_000), refused: z.int().min(0) }),
+  items: z
+    .array(z.strictObject({ stream: words(60), key: words(200), value: z.unknown() }))
+    .max(10_000)
+    .refine((items) => new Set(items.map(({ stream, key }) => `${stream} ${key}`)).size === items.length),
+})
+export interface Letter {
+  code: string
+  receipt: Receipt
+  items: Item[]
+}
+
+export const digestOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex')
+
+export function cardOf(zone: Zone, secrets: Secrets): Card {
+  return Card.parse({ zone, signers: secrets.signers, key: secrets.packages[0]?.publicKey })
+}
+
+/** 80 bits in five groups, for two people to compare. */
+export const fingerprintOf = ({ zone, signers, key }: Card): string =>
+  digestOf(JSON.stringify([zone, signers, key.x, key.y, key.kid]))
+    .slice(0, 20)
+    .toUpperCase()
+    .replaceAll(/(.{4})(?=.)/g, '$1-')
+
+export const writeCard = (card: Card): string => Buffer.from(JSON.stringify(card)).toString('base64url')
+
+/** Undefined when it is none, or its keys are no keys. */
+export function readCard(text: string): Card | undefined {
+  try {
+    const card = Card.parse(JSON.parse(Buffer.from(text, 'base64url').toString()))
+    createPublicKey({ key: card.key, format: 'jwk' })
+    return card.signers.every((signer) => createPublicKey(signer).asymmetricKeyType === 'ed25519') ? card : undefined
+  } catch {
+    return undefined
+  }
+}
+
+export const nameOf = (from: Zone, { number, stamp }: Mark): string =>
+  `${from}-${number === 0 ? 'receipt' : String(number).padStart(6, '0')}-${stamp}.yglx`
+
+/** The sender can open it too, so that what leaves can be looked at by the gate (`npm run package:read`). */
+export async function seal(zone: Zone, secrets: Secrets, to: Card, { number, stamp, previous }: Mark, letter: Letter): Promise<Buffer> {
+  const from = cardOf(zone, secrets)
+  const encrypt = new GeneralEncrypt(Buffer.from(JSON.stringify(letter))).setProtectedHeader({ enc: 'A256GCM' })
+  for (const { key } of [to, from])
+    encrypt.addRecipient(createPublicKey({ key, format: 'jwk' })).setUnprotectedHeader({ alg: 'ECDH-ES+A256KW', kid: key.kid })
+  const manifest = { from, to: to.key.kid, number, stamp, previous }
+  const said = `${format}\n${JSON.stringify(manifest)}\n${JSON.stringify(await encrypt.encrypt())}\n`
+  const signatures = secrets.signAll(Buffer.from(said)).map(({ signature }) => signature.toString('base64url'))
+  const signed = `${said}${signatures.join(' ')}\n`
+  return Buffer.from(`${signed}${digestOf(signed)}\n`)
+}
+
+interface Outside {
+  manifest: z.output<typeof Manifest>
+  /** Each key of its card has signed it. */
+  isSigned: boolean
+  encrypted: string
+}
+
+/** What anybody can see of a file, without a key. */
+export function look(file: Buffer): Outside | 'NOT_A_PACKAGE' | 'DAMAGED' | 'FORGED' {
+  if (file.length > mostBytes) return 'NOT_A_PACKAGE'
+  if (file.subarray(-65).toString('latin1') !== `${digestOf(file.subarray(0, -65))}\n`)
+    return file.subarray(0, 200).includes(format) || file.subarray(0, 200).includes('"signers"') ? 'DAMAGED' : 'NOT_A_PACKAGE'
+  const [name, head = '', encrypted = '', signed = '', , ...rest] = file.toString().split('\n', 7)
+  if (name !== format) return 'NOT_A_PACKAGE'
+  if (head.length > 20_000 || rest.length !== 1) return 'FORGED'
+  try {
+    const manifest = Manifest.parse(JSON.parse(head))
+    const said = Buffer.from(`${format}\n${head}\n${encrypted}\n`)
+    const signatures = signed.split(' ', 33)
+    const { signers } = manifest.from
+    const isSigned =
+      signatures.length === signers.length &&
+      signers.every((key, n) => verify(null, said, key, Buffer.from(signatures[n] ?? '', 'base64url')))
+    return { manifest, isSigned, encrypted }
+  } catch {
+    return 'FORGED'
+  }
+}
+
+/** The letter, if one of these keys opens it. */
+export async function decrypt({ encrypted }: Outside, secrets: Secrets): Promise<Letter | undefined> {
+  const only = { keyManagementAlgorithms: ['ECDH-ES+A256KW'], contentEncryptionAlgorithms: ['A256GCM'] }
+  for (const { privateKey } of secrets.packages) {
+    try {
+      const { plaintext } = await generalDecrypt(JSON.parse(encrypted) as GeneralJWE, privateKey, only)
+      return Letter.parse(JSON.parse(Buffer.from(plaintext).toString()))
+    } catch {
+      // It is for another of the keys, or for none.
+    }
+  }
+  return undefined
+}
+
+export type Opened = { fault: Finding['code'] } | { mark: Mark; from: Card; letter: Letter }
+
+export async function open(zone: Zone, secrets: Secrets, peer: Card, file: Buffer): Promise<Opened> {
+  const outside = look(file)
+  if (outside === 'NOT_A_PACKAGE') return { fault: outside }
+  const manifest = typeof outside === 'string' ? undefined : outside.manifest
+  const isBy = (keys: readonly string[]) => manifest?.from.signers.some((key) => keys.includes(key)) === true
+  const fault = faultOf(zone, {
+    isWhole: outside !== 'DAMAGED',
+    isSigned: typeof outside !== 'string' && outside.isSigned,
+    signer: isBy(secrets.signers) ? 'us' : isBy(peer.signers) ? 'them' : 'stranger',
+    from: manifest?.from.zone ?? zone,
+    isForUs: secrets.packages.some(({ publicKey }) => publicKey.kid === manifest?.to),
+  })
+  if (fault !== undefined || typeof outside === 'string') return { fault: fault ?? 'FORGED' }
+  const letter = await decrypt(outside, secrets)
+  const { number, stamp, previous, from } = outside.manifest
+  return letter === undefined ? { fault: 'FORGED' } : { mark: { number, stamp, previous }, from, letter }
+}

@@ -1,0 +1,39 @@
+/** The exchange between the two zones. It carries streams: notices out, the tree and the roster in, and those of other modules. README.md. */
+import { findings } from '#contract/core/exchange'
+import type { Module } from '#platform'
+import { enterItems } from './inbound.ts'
+import { watchFolders } from './folders.ts'
+import { notices, noticesShown } from './notice.ts'
+import { followRosters, rosters, sendRosters } from './roster.ts'
+import { exchangeHandlers } from './routes.ts'
+import { exchangeTasks } from './status.ts'
+import { streams } from './streams.ts'
+
+export { enterItems }
+export { describeFile } from './describe.ts'
+export { backupDays } from './retention.ts'
+export { release, shownSince, standingNotices, whenShown, withdrawNotice } from './notice.ts'
+export { pairDemo } from './roster.ts'
+export { isPaired, send, type Stream, streams } from './streams.ts'
+
+export const exchange: Module = {
+  name: 'exchange',
+  tables: [
+    { table: 'exchange.link', placement: 'local', open: 'public keys and stamps' },
+    { table: 'exchange.outgoing', placement: 'local', open: 'sealed; written by whoever acts', sealed: [{ column: 'value_sealed' }] },
+    { table: 'exchange.package', placement: 'local', open: 'sealed; of all counties', sealed: [{ column: 'letter_sealed' }] },
+    { table: 'exchange.held', placement: 'local', open: 'no persons' },
+    { table: 'exchange.incoming', placement: 'local', open: 'sealed; of all counties', sealed: [{ column: 'value_sealed' }] },
+    { table: 'exchange.journal', placement: 'local', open: 'no persons', values: { code: findings } },
+    { table: 'exchange.notice', placement: 'reference', master: 'intranet', open: 'released for everybody to read' },
+    { table: 'exchange.notice_shown', placement: 'reference', master: 'extranet', open: 'no persons' },
+    { table: 'exchange.roster_due', placement: 'local', open: 'no persons' },
+  ],
+  provides() {
+    streams.set(notices.name, notices).set(noticesShown.name, noticesShown).set(rosters.name, rosters)
+  },
+  projections: [followRosters],
+  handlers: exchangeHandlers,
+  tasks: exchangeTasks,
+  jobs: (services) => [enterItems(services), watchFolders(services), ...(services.zone === 'extranet' ? [sendRosters(services)] : [])],
+}

@@ -1,0 +1,112 @@
+/** What this zone knows of the other, and how they are paired: one person enters its card, another types the fingerprint that is shown over there. */
+import { cannot, type Context, insert, isOneOf, type Node, put, type Services, sql, wrong } from '#platform'
+import { type Card, fingerprintOf, readCard } from './envelope.ts'
+import { type Finding, type Known, type Mark, nextStamp, type Receipt, runsOf } from './protocol.ts'
+import { sentenceOf } from './messages.ts'
+
+interface Link extends Known {
+  peer: Card | null
+  offered: Card | null
+  offeredBy: string | null
+  offeredByName: string | null
+  clock: number
+  owesReceipt: boolean
+}
+
+const columns = sql`peer, offered, offered_by, offered_by_name, clock, heard, typed, reach, owes_receipt`
+
+export const findLink = (ctx: Context): Promise<Link | undefined> => ctx.find(sql<Link>`select ${columns} from exchange.link`)
+
+/** Packages are made, approved and imported one at a time. */
+export const lockLink = (ctx: Context): Promise<Link> =>
+  ctx.get(sql<Link>`insert into exchange.link default values on conflict (is_it) do update set is_it = true returning ${columns}`)
+
+export const keepLink = (ctx: Context, link: Partial<Link>) => ctx.query(put('exchange.link', ['isIt'], { isIt: true, ...link }))
+
+export function peerOf(link: Link | undefined): Card {
+  if (link?.peer) return link.peer
+  throw cannot('NOT_PAIRED', '两个网还没有配对。请先交换公钥名片。', 'The zones are not paired yet. Exchange their cards first.')
+}
+
+export const listHeld = (ctx: Context) =>
+  ctx.query(sql<Mark & { code: string }>`select number, stamp, previous, code from exchange.held order by stamp`)
+
+export const countRefused = async (ctx: Context): Promise<number> =>
+  (await ctx.get(sql<{ count: number }>`select count(*)::int as count from exchange.incoming where refusal is not null`)).count
+
+/** What is here now, under a new stamp. @param link locked */
+export async function makeReceipt(ctx: Context, link: Link): Promise<Receipt> {
+  const stamp = nextStamp(link.clock, ctx.now.getTime())
+  await keepLink(ctx, { clock: stamp })
+  return { stamp, runs: runsOf(await listHeld(ctx)), refused: await countRefused(ctx) }
+}
+
+/** Writes findings into the journal. @returns them with their sentences */
+export async function note(ctx: Context, findings: readonly Finding[]) {
+  await ctx.query(
+    insert(
+      'exchange.journal',
+      findings.map((finding) => ({ ...finding, at: ctx.now })),
+    ),
+  )
+  return findings.map((finding) => ({ code: finding.code, sentence: sentenceOf(finding) }))
+}
+
+/** SQL: is the caller the person of this account, by whatever account of theirs? */
+export const isMine = (ctx: Context, account: ReturnType<typeof sql>) =>
+  sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf({ accounts: sql`array[${account}]` })})`
+
+export const hasOffered = async (ctx: Context): Promise<boolean> =>
+  (await ctx.find(sql`select from exchange.link l where ${isMine(ctx, sql`l.offered_by`)}`)) !== undefined
+
+export async function offer(ctx: Context, { zone, secrets }: Services, node: Node, text: string): Promise<void> {
+  const offered = readCard(text)
+  if (offered === undefined)
+    throw wrong(
+      'NOT_A_CARD',
+      'body.card',
+      '这不是公钥名片。请选择对方下载的名片文件。',
+      'This is no card. Choose the file of the other zone.',
+    )
+  if (offered.zone === zone || offered.signers.some((key) => secrets.signers.includes(key)))
+    throw wrong(
+      'NOT_A_CARD',
+      'body.card',
+      '这张名片不是对方的，或两个网用了同一份密钥。请用对方下载的名片。',
+      'This is not the card of the other zone, or both have the same keys. Use the one downloaded there.',
+    )
+  await keepLink(ctx, { offered, offeredBy: ctx.account.id, offeredByName: ctx.account.name })
+  ctx.happened('exchange.card.offered', node, node.id)
+}
+
+/** Whoever had the old keys may have said anything: no stamp from the future counts on, and no disc of before brings its keys back. */
+async function beginAnew(ctx: Context, { heard, reach }: Link): Promise<void> {
+  const now = ctx.now.getTime()
+  await ctx.query(sql`delete from exchange.held where stamp > ${now}`)
+  await ctx.query(sql`update exchange.incoming set stamp = 0 where stamp > ${now}`)
+  await keepLink(ctx, { heard: { runs: [], refused: 0, ...heard, stamp: now }, reach: Math.min(reach, now) })
+}
+
+export async function confirm(ctx: Context, node: Node, typed: string): Promise<void> {
+  const link = await lockLink(ctx)
+  const { offered, peer } = link
+  const card = offered ?? peer
+  const bare = (text: string) => text.normalize('NFKC').toUpperCase().replaceAll(/[\s-]/g, '')
+  if (card === null || bare(fingerprintOf(card)) !== bare(typed))
+    throw wrong(
+      'WRONG_FINGERPRINT',
+      'body.fingerprint',
+      '指纹和录入的名片对不上。请对照对方屏幕再输一次；仍不对，说明名片被换过，请重新录入。',
+      'The fingerprint is not that of the card. Type it again from the other screen; if it still differs, the card was swapped: enter it anew.',
+    )
+  if (offered === null) return
+  if (await hasOffered(ctx))
+    throw cannot(
+      'SAME_PERSON',
+      '录入名片的人不能自己核对，须由另一个人办理。',
+      'Whoever entered the card cannot confirm it; another person does.',
+    )
+  if (peer !== null) await beginAnew(ctx, link)
+  await keepLink(ctx, { peer: offered, offered: null, offeredBy: null, offeredByName: null })
+  ctx.happened('exchange.zones.paired', node, node.id)
+}

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { journeys } from './simulation.ts'
+import * as core from './protocol.ts'
+
+const histories = Number(process.env['HISTORIES'] ?? 60)
+const unheard: core.Known = { heard: null, typed: null, reach: 0 }
+
+/** The first of the 10,000 of `npm run bench:discs`. */
+test('random histories of discs: both zones converge, nothing unreleased leaves, each fault is named', async () => {
+  const happened = await journeys(histories)
+  if (histories > 60) console.table(happened)
+  expect(Object.keys(happened).toSorted().join(' ')).toBe(
+    'ASKED CARRIED_BACK DAMAGED FORGED GAP KEPT_INSIDE LATE TAKEN TWICE UNKNOWN_SENDER WRONG_ZONE',
+  )
+}, 3_600_000)
+
+test('a zone that was restored from a backup is noticed on both sides', () => {
+  const first = core.markAfter(undefined, 10)
+  const [second, again] = [core.markAfter(first, 20), core.markAfter(first, 30)]
+  const both = { stamp: 1, runs: core.runsOf([first, second]), refused: 0 }
+  expect(core.arrive([first, second], again).map(({ code }) => code)).toEqual(['TAKEN', 'THEY_WERE_RESTORED'])
+  expect(core.hear(unheard, [first], both)?.findings).toMatchObject([{ code: 'WE_WERE_RESTORED' }])
+  const fewer = { stamp: 2, runs: core.runsOf([first]), refused: 0 }
+  expect(core.hear({ heard: both, typed: null, reach: 20 }, [first, second], fewer)?.findings).toEqual([
+    { code: 'THEY_WERE_RESTORED', numbers: [2] },
+    { code: 'ASKED', numbers: [2] },
+  ])
+})
+
+test('a number out of all measure names a thousand missing packages, and no more', () => {
+  expect(core.standingOf([{ number: 100_000, stamp: 2, previous: 1 }]).missing.length).toBe(1000)
+})

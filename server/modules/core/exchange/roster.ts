@@ -1,0 +1,120 @@
+/**
+ * The tree of organisations and the roster go into the intranet: one value for each organisation, with those who are its members. All of them are sent
+ * once, in portions; from then on each goes again when something happened to it.
+ */
+import { z } from 'zod'
+import type { Zone } from '#contract/core/exchange'
+import { copyRosters, keepRoster, MemberCopy } from '#modules/directory/members'
+import { copiesOf, keepCopy, OrganisationCopy, pathUnder, superiorPaths, touchedBy } from '#modules/directory/organisations'
+import { cannot, type Context, type Job, type Node, type Projection, Scope, type Secrets, type Services, sql } from '#platform'
+import { cardOf } from './envelope.ts'
+import { findLink, keepLink } from './pairing.ts'
+import { isAtTop } from './status.ts'
+import { isPaired, send, type Stream } from './streams.ts'
+
+const Roster = OrganisationCopy.extend({ members: z.array(MemberCopy) })
+
+/** Posts of the intranet hang on the tree. So no organisation takes the path of another, the top stays what it is, and none with a post ends, or comes under others or into another county. */
+async function mustFit(ctx: Context, id: string, copy: z.output<typeof OrganisationCopy>): Promise<void> {
+  const known = await ctx.find(sql<Pick<Node, 'parentId' | 'path' | 'kind' | 'county'>>`
+    select parent_id, path, kind, county from organisations.organisation where id = ${id}`)
+  const isOwn = copy.path === pathUnder(superiorPaths(copy.path).at(-1) ?? '', id)
+  const stays = known === undefined || (isAtTop(known) ? isAtTop(copy) && copy.dissolvedOn === null : !isAtTop({ ...copy, parentId: null }))
+  if (!isOwn || !stays)
+    throw cannot(
+      'REFUSED',
+      '这样的组织变动在外网办不出来，没有入库。请报告安全管理员。',
+      'No act in the extranet changes the tree in this way, so it was not entered. Tell the security administrator.',
+    )
+  const held = sql`select from platform.post where node_id = ${id} and coalesce(until_day >= platform.today(), true) limit 1`
+  const changes = known !== undefined && (known.path !== copy.path || known.county !== copy.county || copy.dissolvedOn !== null)
+  if (changes && (await ctx.find(held)) !== undefined)
+    throw cannot(
+      'REFUSED',
+      '这个组织撤销了，或换了上级、所在县，而内网有人在这里任岗。请安全管理员核实后结束这些岗位，再重试，然后重新授予。',
+      'It is dissolved, or has another superior or county, and posts of the intranet stand at it. A security administrator checks that and ends them; then try again, and grant them anew.',
+    )
+}
+
+export const rosters: Stream<z.output<typeof Roster>> = {
+  name: 'roster',
+  words: { zh: '党组织和党员名册', en: 'Organisations and their rosters' },
+  from: 'extranet',
+  schema: Roster,
+  line: ({ name, members, dissolvedOn }) =>
+    dissolvedOn !== null ? `${name}（已撤销）` : members.length === 0 ? name : `${name}：${members.length} 名党员`,
+  async receive(ctx, { secrets, forget }, id, value) {
+    // Organisations end, and are never deleted.
+    if (value === null) return
+    const { members, ...copy } = value
+    await mustFit(ctx, id, copy)
+    await keepCopy(ctx, id, copy)
+    await keepRoster(ctx, secrets, { id, ...copy }, members)
+    ctx.after(() => forget())
+  },
+}
+
+/** These organisations are to be sent. @param which a condition on `o` */
+async function markDue(ctx: Context, which: ReturnType<typeof sql>): Promise<void> {
+  await ctx.query(sql`
+    insert into exchange.roster_due select o.id from organisations.organisation o where ${which}
+    on conflict (organisation_id) do update set organisation_id = excluded.organisation_id`)
+}
+
+/** Everything is sent anew: when the zones have been paired, and by `npm run rebuild -- exchange.followRosters`. */
+const sendWholeTree = (ctx: Context): Promise<void> => markDue(ctx, sql`true`)
+
+/** For the demo of both, which has the other's keys at hand. Real zones are paired by two people each. */
+export async function pairDemo(ctx: Context, other: Zone, itsSecrets: Secrets): Promise<void> {
+  if (await isPaired(ctx)) return
+  await keepLink(ctx, { peer: cardOf(other, itsSecrets) })
+  if (other === 'intranet') await sendWholeTree(ctx)
+}
+
+const paired = 'exchange.zones.paired'
+
+const hasIntranet = async (ctx: Context) => (await findLink(ctx))?.peer?.zone === 'intranet'
+
+export const followRosters: Projection = {
+  name: 'exchange.followRosters',
+  listens: ['organisations.organisation.', 'members.member.', paired],
+  async apply(ctx, events) {
+    if (!(await hasIntranet(ctx))) return
+    if (events.some(({ type }) => type === paired)) return sendWholeTree(ctx)
+    await markDue(ctx, sql`o.id = any(${[...touchedBy(events)]}::uuid[])`)
+    const registered = events.filter(({ type }) => type === 'organisations.organisation.registered')
+    if (registered.length > 0)
+      await markDue(ctx, sql`o.path = any(${[...new Set(registered.flatMap(({ path }) => superiorPaths(path)))]}::text[])`)
+    for (const { type, path, data } of events) {
+      if (!/\.(created|moved|merged|split|dissolved)$/.test(type)) continue
+      // Superiors count what is below them, and what is below goes where its superior goes.
+      const paths = [path, data.oldPath, data.newPath, data.intoPath].filter((one) => typeof one === 'string')
+      await markDue(ctx, sql`o.path = any(${paths.flatMap(superiorPaths)}::text[])`)
+      for (const one of paths) await markDue(ctx, new Scope(one).covers(sql`o.path`))
+    }
+  },
+  reset: async (ctx) => void ((await hasIntranet(ctx)) && (await sendWholeTree(ctx))),
+  refills: true,
+}
+
+/** Organisations in one transaction. */
+const portion = 100
+
+export const sendRosters = (services: Services): Job => ({
+  name: 'exchange.sendRosters',
+  cron: '* * * * *',
+  slow: true,
+  async work(ctx) {
+    const due = await ctx.query(sql<{ id: string }>`
+      delete from exchange.roster_due where organisation_id in (select organisation_id from exchange.roster_due limit ${portion} for update)
+      returning organisation_id as id`)
+    if (due.length === 0) return undefined
+    const copies = await copiesOf(
+      ctx,
+      due.map(({ id }) => id),
+    )
+    const members = await copyRosters(ctx, services.secrets, copies)
+    for (const { id, ...copy } of copies) await send(ctx, services, rosters, id, { ...copy, members: members.get(id) ?? [] })
+    return 'again'
+  },
+})

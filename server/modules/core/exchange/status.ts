@@ -1,0 +1,113 @@
+/** How the exchange stands, for its page and for 今天. */
+import type { getExchange } from '#contract/core/exchange'
+import type { ReturnsOf } from '#contract/operation'
+import { holds, isAgency } from '#contract/roles'
+import { superiorPaths } from '#modules/directory/organisations'
+import { type Context, type Node, type Sentence, type Services, sql, type Task, type TasksOf } from '#platform'
+import { dayOf, daysFrom } from '#rules'
+import { cardOf, fingerprintOf, writeCard } from './envelope.ts'
+import { waits } from './outbound.ts'
+import { countRefused, findLink, hasOffered, isMine, listHeld } from './pairing.ts'
+import { fateOf, type Finding, type Known, type Mark, standingOf } from './protocol.ts'
+import { sentenceOf } from './messages.ts'
+import { lineOf, wordsOf } from './streams.ts'
+
+type Exchange = ReturnsOf<typeof getExchange>
+
+/** Packages hold what belongs to every county, so they are handled at the top of the tree only. One whose superior is still on its way is not. */
+export const isAtTop = (node: Pick<Node, 'parentId' | 'path' | 'kind'>): boolean =>
+  node.parentId === null && superiorPaths(node.path).length === 0 && !isAgency(node)
+
+async function listPackages(ctx: Context, known: Known | undefined): Promise<Exchange['packages']> {
+  const rows = await ctx.query(sql<Omit<Exchange['packages'][number], 'state'> & Mark & { hasLeft: boolean }>`
+    select id, number, stamp, previous, count, made_at, made_by_name as made_by, approved_by_name as approved_by, has_left,
+      approved_by_name is null and ${isMine(ctx, sql`p.made_by`)} as is_mine
+    from exchange.package p order by number desc`)
+  return rows
+    .map(({ stamp, previous, hasLeft, ...one }): Exchange['packages'][number] => {
+      const fate = known && fateOf(known, { number: one.number, stamp, previous })
+      return { ...one, state: one.approvedBy === null ? 'MADE' : fate === 'CONFIRMED' ? fate : hasLeft ? 'LEFT' : (fate ?? 'APPROVED') }
+    })
+    .filter(({ state }, place) => state !== 'CONFIRMED' || place < 20)
+}
+
+export async function exchangeOf(ctx: Context, { zone, secrets }: Services): Promise<Exchange> {
+  const link = await findLink(ctx)
+  const card = cardOf(zone, secrets)
+  const { newest, missing, whole } = standingOf(await listHeld(ctx))
+  const waiting = await ctx.query(sql<{ stream: string; count: number }>`
+    select stream, count(*)::int as count from exchange.outgoing where ${waits} group by stream order by stream`)
+  const kept = await ctx.query(sql<{ stream: string; key: string; valueSealed: Buffer; by: string }>`
+    select stream, key, value_sealed, kept_by as by from exchange.outgoing where kept_by is not null order by turn limit 200`)
+  const refused = await ctx.query(sql<{ stream: string; key: string; valueSealed: Buffer; refusal: Sentence }>`
+    select stream, key, value_sealed, refusal from exchange.incoming where refusal is not null order by stamp, place limit 20`)
+  const journal = await ctx.query(sql<Finding & { id: number; at: string }>`
+    select id, at, code, numbers from exchange.journal order by id desc limit 30`)
+  return {
+    zone,
+    card: writeCard(card),
+    fingerprint: fingerprintOf(card),
+    pairedWith: link?.peer ? fingerprintOf(link.peer) : null,
+    offered: link?.offered ? { by: link.offeredByName ?? '', isMine: await hasOffered(ctx) } : null,
+    waiting: waiting.map(({ stream, count }) => ({ words: wordsOf(stream), count })),
+    keptBack: kept.map(({ valueSealed, ...one }) => ({
+      ...one,
+      words: wordsOf(one.stream),
+      line: lineOf(one.stream, JSON.parse(secrets.open(valueSealed))),
+    })),
+    packages: await listPackages(ctx, link),
+    newest,
+    missing,
+    code: whole === undefined ? null : { number: whole.number, text: `${whole.code.slice(0, 4)}-${whole.code.slice(4)}` },
+    ...(await ctx.get(sql<{ entering: number }>`select count(*)::int as entering from exchange.incoming where waits`)),
+    refused: refused.map(({ stream, key, valueSealed, refusal }) => ({
+      words: wordsOf(stream),
+      key,
+      line: lineOf(stream, JSON.parse(secrets.open(valueSealed))) ?? '',
+      why: refusal,
+    })),
+    refusedHere: await countRefused(ctx),
+    refusedThere: link?.heard?.refused ?? 0,
+    journal: journal.map(({ id, at, ...finding }) => ({ id, at, code: finding.code, sentence: sentenceOf(finding) })),
+  }
+}
+
+/** What is counted, as a title and the word on its button. */
+const todo = {
+  pair: ['核对对方的指纹，完成配对', 'Compare the fingerprint of the other zone', '去核对', 'Compare'],
+  approve: ['# 个交换包等您审批', 'Packages to approve: #', '去审批', 'Read'],
+  carry: ['# 个交换包等着带到对方', 'Packages to carry across: #', '去下载', 'Download'],
+  silent: ['# 个交换包发出一周还没有回执', 'Packages without a receipt after a week: #', '去核对', 'Check'],
+  make: ['# 条内容等着打包', 'Items to pack: #', '去打包', 'Pack'],
+  kept: ['# 条内容被扣下，还没有处理', 'Items that were kept back: #', '去处理', 'Settle'],
+  missing: ['缺对方的 # 个交换包', 'Packages of the other zone that are missing: #', '去取回执', 'Get a receipt'],
+  refused: ['# 条收到的内容没有入库', 'Items that could not be entered: #', '去查看', 'Look'],
+} as const
+
+export const exchangeTasks: TasksOf = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'carry:package') || !isAtTop(post.node)) return []
+  const link = await findLink(ctx)
+  if (link === undefined) return []
+  const packages = await listPackages(ctx, link)
+  const counts: Record<keyof typeof todo, number> = {
+    pair: Number(link.offered !== null && !(await hasOffered(ctx))),
+    approve: packages.filter((one) => one.state === 'MADE' && !one.isMine).length,
+    carry: packages.filter(({ state }) => state === 'APPROVED' || state === 'ASKED').length,
+    // Nobody asks for the last package: the other zone does not know of it.
+    silent: packages.filter(({ state, madeAt }) => state === 'LEFT' && daysFrom(dayOf(new Date(madeAt)), dayOf(ctx.now)) >= 7).length,
+    ...(await ctx.get(sql<{ make: number; kept: number }>`
+      select count(*) filter (where ${waits})::int as make, count(kept_by)::int as kept from exchange.outgoing`)),
+    missing: standingOf(await listHeld(ctx)).missing.length,
+    refused: await countRefused(ctx),
+  }
+  return Object.entries(todo).flatMap(([what, [zh, en, actZh, actEn]]): Task[] => {
+    const count = String(counts[what as keyof typeof todo])
+    if (count === '0') return []
+    const title = { zh: zh.replace('#', count), en: en.replace('#', count) }
+    const words = { title, note: { zh: '内外网交换', en: 'Exchange between the zones' }, act: { zh: actZh, en: actEn } }
+    return [
+      { key: `exchange.${what}`, kind: `exchange.${what}`, ...words, href: '/console/exchange', postId: post.id, since: null, due: null },
+    ]
+  })
+}

@@ -1,0 +1,79 @@
+/** Calling a place, or who is on duty there: who may call whom, and for whom it rings (ADR 0040). */
+import type { BodyOf } from '#contract/operation'
+import { reaches } from '#contract/roles'
+import { callers, type putCall } from '#contract/core/rooms'
+import { findOffered } from '#modules/directory/registers'
+import { attempt, cannot, type Context, DomainError, hashOf, holdersOf, idOf, type Node, type Post, type Services, sql } from '#platform'
+import { ringInto } from './rings.ts'
+import { findRoom, happened, inRoom, of, openRoom, type RoomKind } from './room.ts'
+
+/** Calls of one person: in an hour, and to one place in ten minutes. */
+const most = { inAll: [40, 3600], toOne: [5, 600] } as const
+
+/** Whatever is below, the place directly above, and in both trees whatever lies in one's own county, prefecture or province. */
+const mayCall = (post: Post, place: Node): boolean =>
+  reaches(post, place) || post.node.parentId === place.id || place.county.startsWith(post.node.county.replace(/(00){1,2}$/, ''))
+
+const outOfReach = () =>
+  cannot(
+    'OUT_OF_REACH',
+    '视频呼叫要用工作岗位，可以打给下级、直接上级和本地区的单位。请切换岗位，或改打电话。',
+    'Video calls are made in an office: to places below, the one directly above, and those of your own area. Change post, or telephone.',
+  )
+
+/** Those of these people whose name stands in the shift. */
+async function onDuty(ctx: Context, place: Node, shiftId: string, accountIds: readonly string[]) {
+  const people = await ctx.query(
+    sql<{ id: string; name: string }>`select id, name from platform.account where id = any(${accountIds}::uuid[])`,
+  )
+  const shifts = await Promise.all(people.map(({ name }) => findOffered(ctx, 'shifts', shiftId, { key: 'who', name })))
+  return people.filter((_person, n) => shifts[n]?.organisationId === place.id)
+}
+
+export async function call(ctx: Context, services: Services, callId: string, { organisationId, shiftId }: BodyOf<typeof putCall>) {
+  const { post } = ctx.caller
+  if (post === null || !callers.includes(post.role)) throw outOfReach()
+  const me = ctx.account.id
+  const id = idOf(hashOf(['call', me, callId.toLowerCase()]))
+  if ((await findRoom(ctx, id)) !== undefined) return { roomId: id }
+  const place = await services.hierarchy.find(ctx, organisationId)
+  if (place === undefined || place.ended) throw new DomainError('NOT_FOUND')
+  if (!mayCall(post, place)) throw outOfReach()
+  const holders = (await holdersOf(ctx, place.id, callers)).filter((each) => each !== me)
+  const duty = shiftId === undefined ? undefined : await onDuty(ctx, place, shiftId, holders)
+  const people = duty?.map((person) => person.id) ?? holders
+  if (people.length === 0)
+    throw duty === undefined
+      ? cannot(
+          'NOBODY_ANSWERS',
+          `${place.name}没有别的人能接视频，请打电话。`,
+          `Nobody else at ${place.name} can take a video call; telephone.`,
+        )
+      : cannot(
+          'NOBODY_ANSWERS',
+          '这个班的值班人在这里没有账号，或就是您自己。请打值班电话。',
+          'Who is on duty has no account here, or is you. Ring the duty telephone.',
+        )
+  await attempt(ctx, 'call', services.secrets.passing('caller', me), ...most.inAll)
+  await attempt(ctx, 'call', services.secrets.passing('called', `${me} ${place.id}`), ...most.toOne)
+  await openRoom(ctx, { id, at: place, kind: 'call', subjectId: me, title: [...new Set([post.node.name, place.name])].join(' — ') })
+  await inRoom(ctx, id, async (part, room) => {
+    await ringInto(part, room, people, duty?.map(({ name }) => name).join('、') ?? place.name)
+    await happened(part, 'rooms.call.made', room)
+  })
+  return { roomId: id }
+}
+
+/** A call is of whoever made it, who hosts; those for whom it rang take part. Each while they are in office. */
+export const ofCalls: RoomKind = {
+  async partOf(ctx, room) {
+    const offices = ctx.account.posts.filter(({ role }) => callers.includes(role))
+    if (room.subjectId === ctx.account.id) return offices.length > 0 ? 'HOST' : undefined
+    if (!offices.some(({ node }) => node.id === room.organisationId)) return undefined
+    return (await ctx.find(sql`select from rooms.ring where ${of(room)} and account_id = ${ctx.account.id}`)) ? 'MEMBER' : undefined
+  },
+  mayReview: async (ctx, room) =>
+    (await ctx.find(
+      sql`select from rooms.seat where ${of(room)} and account_id = ${ctx.account.id} and part <> 'WATCHER' and not removed`,
+    )) !== undefined,
+}

@@ -1,0 +1,24 @@
+/** Rooms 视频会议室: calls, and video for the records of later modules. Sound and picture are the engine's; who may come and what is kept is settled here. */
+import type { Module } from '#platform'
+import { ofCalls } from './calls.ts'
+import { alignJob, hear } from './engine.ts'
+import { forgetJob, tidyJob } from './retention.ts'
+import { lapsedJob } from './accessExpiry.ts'
+import { toAnswer, wakeJob } from './rings.ts'
+import { roomKinds } from './room.ts'
+import { routes } from './routes.ts'
+import { tables } from './tables.ts'
+
+export { closeRoom, peopleOf, picturesOf, putOut, recordingsOf, ring, type RoomNow, roomsNow, sayInRoom } from './moduleApi.ts'
+export { findRoom, openRoom, type Room, type RoomKind, roomKinds } from './room.ts'
+export type { InRoom } from './view.ts'
+
+export const rooms: Module = {
+  name: 'rooms',
+  tables,
+  handlers: routes,
+  provides: () => void roomKinds.set('call', ofCalls),
+  whileOpen: (services) => Promise.resolve(services.video.listen((event) => hear(services, event))),
+  tasks: toAnswer,
+  jobs: (services) => [alignJob(services), wakeJob(services), forgetJob, tidyJob(services), lapsedJob(services)],
+}

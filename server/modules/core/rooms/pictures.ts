@@ -1,0 +1,84 @@
+/** Pictures in a room: a page shown to everybody, or what a camera shows, taken into the evidence where all are told of it. */
+import { cannot, type Context, DomainError, hashOf, holdStrangersFiles, idOf, insert, type Services, sql, strangers } from '#platform'
+import { notForThisPart } from './actions.ts'
+import { announce, happened, itself, keyOf, of, type Room } from './room.ts'
+import { getSeat, isThere, type Seat } from './seats.ts'
+
+/** Of one room, of each use. */
+const mostPictures = 200
+
+/** One transaction at the caller's seat, in a room that is open. */
+export type Seated = <T>(work: (ctx: Context, room: Room, seat: Seat) => Promise<T>) => Promise<T>
+
+/** Whose camera may be photographed by this seat: of somebody who is there, consents to the recording that runs, and has not refused the last. */
+async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Promise<Seat> {
+  if (seat.part === 'GUEST') throw notForThisPart('来宾不能拍照留证。', 'A guest takes no pictures for the evidence.')
+  const subject = await getSeat(ctx, room, ofId)
+  if (subject.part === 'WATCHER' || subject.removed || !(await isThere(ctx, room, subject)))
+    throw notForThisPart(
+      `${subject.name}现在没有画面，等这一方连上再拍。`,
+      `${subject.name} shows nothing now; take the picture when they are connected.`,
+    )
+  if (!(subject.consents ?? room.recordingSince === null))
+    throw cannot(
+      'NO_CONSENT',
+      `${subject.name}没有同意录像，不能留下这一方的画面。请用文字记下看到的情况。`,
+      `${subject.name} has not consented to being recorded, so no picture of theirs is kept. Write down what you saw.`,
+    )
+  return subject
+}
+
+/** @param given the id that the client chose @param ofId the seat whose camera it shows; undefined for a document */
+export async function putPicture(
+  { files }: Services,
+  seated: Seated,
+  given: string,
+  ofId: string | undefined,
+  sent: Buffer,
+): Promise<void> {
+  const use = ofId === undefined ? 'DOCUMENT' : 'EVIDENCE'
+  const judge = async (ctx: Context, room: Room, seat: Seat) => {
+    if (seat.part === 'WATCHER') throw notForThisPart('旁看的人不能发图片。', 'Who only watches sends no pictures.')
+    const id = idOf(hashOf([seat.id, given.toLowerCase()]))
+    const there = await ctx.query(sql<{ id: string }>`select id from rooms.picture where ${of(room)} and use = ${use}`)
+    if (there.some((picture) => picture.id === id)) return undefined
+    if (there.length >= mostPictures) throw new DomainError('TOO_MANY_ATTEMPTS')
+    return { id, subject: ofId === undefined ? undefined : await subjectOf(ctx, room, seat, ofId) }
+  }
+  if ((await seated(judge)) === undefined) return
+  // As a stranger's: always a JPEG that is small enough for a weak line.
+  const prepared = await files.prepare(sent, strangers).catch((error: unknown) => {
+    if (error instanceof DomainError && error.code === 'FILE_TYPE_REFUSED') return undefined
+    throw error
+  })
+  if (prepared?.mediaType !== 'image/jpeg')
+    throw new DomainError('FILE_TYPE_REFUSED', {
+      status: 415,
+      sentence: {
+        zh: '这里只能发 JPG、PNG 图片。别的材料请拍一张照片，或在电脑上共享屏幕。',
+        en: 'Only JPG and PNG pictures can be shown. Photograph anything else, or share the screen of a computer.',
+      },
+    })
+  await seated(async (ctx, room, seat) => {
+    const { id, subject } = (await judge(ctx, room, seat)) ?? {}
+    if (id === undefined) return
+    await files.put(ctx, id, `${id}.jpg`, prepared, strangers)
+    await holdStrangersFiles(ctx, [id])
+    const whose = { seatId: seat.id, byName: seat.name, ofName: subject?.name ?? '', ofAccountId: subject?.accountId }
+    await ctx.query(insert('rooms.picture', { ...keyOf(room), id, at: ctx.now, use, ...whose }))
+    if (subject === undefined) await ctx.query(sql`update rooms.room set shown_id = ${id} where ${itself(room)}`)
+    else {
+      await announce(ctx, room, {
+        zh: `${seat.name}拍下了${subject.name}的画面，留作佐证。`,
+        en: `${seat.name} has taken a picture of what ${subject.name} shows, for the evidence.`,
+      })
+      await happened(ctx, 'rooms.picture.taken', room)
+    }
+  })
+}
+
+/** By whoever shows it, or a host. */
+export const putAway = (ctx: Context, room: Room, seat: Seat, id: string): Promise<unknown> =>
+  ctx.query(sql`
+    update rooms.room set shown_id = null where ${itself(room)} and shown_id = ${id}
+      and (${seat.part === 'HOST'} or exists (select from rooms.picture where ${of(room)} and id = ${id} and seat_id = ${seat.id}))`)

@@ -1,0 +1,83 @@
+/** What a room leaves: recordings and pictures, who may look at them, and their end (ROOM-KEEP). */
+import type { z } from 'zod'
+import type { RoomRecord } from '#contract/core/rooms'
+import { type Context, DomainError, forgetFiles, type Job, type Services, sql } from '#platform'
+import { close } from './actions.ts'
+import { inRoom, keptMonths, of, type Room, roomKinds } from './room.ts'
+
+type Kept = z.output<typeof RoomRecord>
+type Whose = { accountId: string | null }
+
+export const recordingsIn = (ctx: Context, room: Room) =>
+  ctx.query(sql<Kept['recordings'][number] & Whose>`
+    select id, account_id, name, started_at, seconds from rooms.recording where ${of(room)} order by started_at, id`)
+
+export const picturesIn = (ctx: Context, room: Room) =>
+  ctx.query(sql<Kept['pictures'][number] & Whose>`
+    select id, of_account_id as "accountId", at, by_name, of_name from rooms.picture where ${of(room)} and use = 'EVIDENCE' order by at, id`)
+
+/** All of it for whom the record of the room names, and for others what shows themselves. @throws DomainError NOT_FOUND for who has nothing to do with it */
+async function keptFor(ctx: Context, room: Room) {
+  const kind = roomKinds.get(room.kind)
+  const all = (await kind?.mayReview(ctx, room)) === true
+  const mine = ({ accountId }: Whose) => all || accountId === ctx.account.id
+  const [recordings, pictures] = [(await recordingsIn(ctx, room)).filter(mine), (await picturesIn(ctx, room)).filter(mine)]
+  if (!all && recordings.length + pictures.length === 0 && (await kind?.partOf(ctx, room)) === undefined) throw new DomainError('NOT_FOUND')
+  return { recordings, pictures }
+}
+
+const nameless = <T extends Whose>({ accountId: _accountId, ...rest }: T) => rest
+
+export const getRecord = (outer: Context, roomId: string): Promise<Kept> =>
+  inRoom(outer, roomId, async (ctx, room) => {
+    const { recordings, pictures } = await keptFor(ctx, room)
+    const head = { title: room.title, ended: room.endedAt !== null, keptMonths: keptMonths() }
+    return { ...head, recordings: recordings.map(nameless), pictures: pictures.map(nameless) }
+  })
+
+/** Each look is audited about the person in it, who so sees who looked. */
+export const openKept = (outer: Context, { files }: Services, roomId: string, fileId: string) =>
+  inRoom(outer, roomId, async (ctx, room) => {
+    const { recordings, pictures } = await keptFor(ctx, room)
+    const found = [...recordings, ...pictures].find(({ id }) => id === fileId.toLowerCase())
+    if (found === undefined) throw new DomainError('NOT_FOUND')
+    const person = await ctx.find(
+      sql<{ id: string | null }>`select coalesce(subject_id, person_id) as id from platform.account where id = ${found.accountId}`,
+    )
+    ctx.audit({ operation: 'rooms.getRoomFile', county: room.county, subjectId: person?.id ?? room.id, rows: 1 })
+    return files.openHeld(ctx, found.id)
+  })
+
+/** Two days early: this runs once a night, and the bytes of a file go in the night after it. */
+export const forgetJob: Job = {
+  name: 'rooms.forgetOld',
+  cron: '10 19 * * *',
+  async work(ctx) {
+    const end = sql`${ctx.now}::timestamptz - make_interval(months => ${keptMonths()}) + interval '2 days'`
+    const files = [
+      ...(await ctx.query(sql<{ id: string }>`delete from rooms.recording where started_at < ${end} returning id`)),
+      ...(await ctx.query(sql<{ id: string }>`delete from rooms.picture where at < ${end} returning id`)),
+    ]
+    await forgetFiles(ctx, sql`id = any(${files.map(({ id }) => id)}::uuid[])`)
+    await ctx.query(sql`delete from rooms.message where at < ${end}`)
+    await ctx.query(sql`delete from rooms.seat where since < ${end}`)
+    await ctx.query(sql`delete from rooms.ring where at < ${end}`)
+    await ctx.query(sql`delete from rooms.invitation where until < ${ctx.now}`)
+    await ctx.query(sql`delete from rooms.room where kind = 'call' and ended_at < ${end}`)
+  },
+}
+
+/** Ends what everybody has left without ending it: a call after half an hour, another room after twelve, unless nobody has been there yet. */
+export const tidyJob = (services: Services): Job => ({
+  name: 'rooms.endLeft',
+  cron: '7,37 * * * *',
+  async work(ctx) {
+    const left = await ctx.query(sql<{ id: string }>`
+      select r.id from rooms.room r, lateral (
+        select max(coalesce(s.went_at, ${ctx.now})) as last from rooms.span s where s.county = r.county and s.room_id = r.id) s
+      where r.ended_at is null and (r.kind = 'call' or s.last > r.opened_at)
+        and greatest(s.last, r.opened_at) < ${ctx.now}::timestamptz - case r.kind when 'call' then interval '30 minutes' else interval '12 hours' end
+        and not exists (select from rooms.invitation i where i.county = r.county and i.room_id = r.id and i.until > ${ctx.now})`)
+    for (const { id } of left) await inRoom(ctx, id, (part, room) => close(part, services, room), true)
+  },
+})

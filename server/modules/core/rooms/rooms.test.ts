@@ -1,0 +1,412 @@
+/** Calls and rooms through the contract, with the real engine behind them. */
+import { randomUUID } from 'node:crypto'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import sharp from 'sharp'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { putAttendance } from '#contract/party-life/attendance'
+import { getVideo, openVideo } from '#contract/party-life/hybrid'
+import { signOut } from '#contract/portal/identity'
+import * as meetings from '#contract/party-life/meetings'
+import { listNotifications } from '#contract/portal/notifications'
+import { putEntry } from '#contract/directory/registers'
+import * as rooms from '#contract/core/rooms'
+import { listMyTasks } from '#contract/portal/tasks'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { type Context, doPortion, inNameOf, sql, transact } from '#platform'
+import { callPlace, enter, enterByLink, readLink, type Sitter } from '../../../test/rooms.ts'
+import { hear } from './engine.ts'
+import { putOut, roomsNow } from './index.ts'
+
+let home: OpenTestHouse
+let origin: string
+let secretary: Person
+let recorder: Person
+let outsider: Person
+let caller: Person
+const patience = { timeout: 10_000 }
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  origin = await home.house.app.listen({ port: 0, host: '127.0.0.1' })
+  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+  recorder = await home.signIn('RECORDER', '甲村党支部', { name: '白云芬' })
+  outsider = await home.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '外人' })
+})
+afterAll(() => home.close())
+
+const branch = () => home.node('甲村党支部').id
+const tasksOf = async (person: Person, kind: string) => (await person.call(listMyTasks)).items.filter((task) => task.kind === kind)
+const later = (sets: ReturnType<typeof sql>) => home.inside((ctx) => ctx.query(sets))
+const doJob = (name: string, payload = {}) =>
+  Promise.all(home.house.jobs.filter((job) => job.name === name).map((job) => doPortion(home.house.jobsPool, job, payload)))
+const picture = () =>
+  sharp({ create: { width: 64, height: 36, channels: 3, background: '#0b6e5b' } })
+    .png()
+    .toBuffer()
+const invite = (host: Sitter, invitationId = randomUUID()) => host.do(rooms.putInvitation, { params: { invitationId }, body: {} })
+
+async function ringBranch() {
+  caller = await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '周丽萍' })
+  const roomId = await callPlace(caller, branch())
+  return { roomId, host: await enter(caller, roomId) }
+}
+
+async function answered() {
+  const { roomId, host } = await ringBranch()
+  return { roomId, host, called: await enter(secretary, roomId) }
+}
+
+/** Sits down, and waits until the other one's roster says so. */
+async function sitSeen(sitter: Sitter, by: Sitter) {
+  const sitting = await sitter.sit(origin)
+  await expect.poll(async () => (await by.sees()).people.find(({ seatId }) => seatId === sitter.seatId)?.here, patience).toBe(true)
+  return sitting
+}
+
+afterEach(() => later(sql`update rooms.ring set state = 'MISSED' where state = 'RINGING'`))
+
+describe('a call', () => {
+  test('rings at once for all who answer for the place, and stops for all when one has answered', async () => {
+    const stop = new AbortController()
+    const stream = await fetch(`${origin}/api/me/rings`, { headers: recorder.headers, signal: stop.signal })
+    let heard = ''
+    stream.body
+      ?.pipeThrough(new TextDecoderStream())
+      .pipeTo(new WritableStream({ write: (text) => void (heard += text) }))
+      .catch(() => {})
+    const { roomId, host } = await ringBranch()
+    await expect.poll(() => heard, patience).toContain('甲县委 周丽萍')
+    stop.abort()
+    expect((await host.sees()).rung).toEqual([{ whom: '甲村党支部', state: 'RINGING' }])
+    expect(await tasksOf(recorder, 'rooms.answer')).toMatchObject([{ href: `/rooms/${roomId}`, act: { zh: '接听' } }])
+    await doJob('rooms.wake', { id: roomId, people: [secretary.accountId] })
+    expect(home.digests.map(({ accountId }) => accountId)).toEqual([secretary.accountId])
+    expect(await outsider.refusal(rooms.enterRoom, { params: { roomId }, body: {} })).toMatchObject({ status: 404 })
+    await enter(secretary, roomId)
+    expect((await host.sees()).rung).toEqual([])
+    expect(await tasksOf(recorder, 'rooms.answer')).toEqual([])
+  })
+
+  test('that is declined or missed is said to the caller, and leaves a notice', async () => {
+    const { roomId, host } = await ringBranch()
+    await secretary.call(rooms.declineRing, { params: { roomId } })
+    expect((await host.sees()).rung).toMatchObject([{ state: 'RINGING' }])
+    await recorder.call(rooms.declineRing, { params: { roomId } })
+    expect((await host.sees()).rung).toMatchObject([{ state: 'DECLINED' }])
+    const givenUp = await (await ringBranch()).host.sit(origin)
+    expect(await tasksOf(secretary, 'rooms.answer')).toHaveLength(1)
+    givenUp.leave()
+    await expect.poll(() => tasksOf(secretary, 'rooms.answer'), patience).toEqual([])
+    const second = await ringBranch()
+    await later(sql`update rooms.ring set at = at - interval '61 seconds' where room_id = ${second.roomId}`)
+    expect((await second.host.sees()).rung).toMatchObject([{ state: 'MISSED' }])
+    await second.host.do(rooms.endRoom)
+    expect(await tasksOf(secretary, 'rooms.answer')).toEqual([])
+    expect((await secretary.call(listNotifications)).items[0]).toMatchObject({ href: `/rooms/${second.roomId}` })
+    expect(await secretary.refusal(rooms.enterRoom, { params: { roomId: second.roomId }, body: {} })).toMatchObject({ code: 'ROOM_ENDED' })
+  })
+
+  test('is made by an office, within its reach, once when sent twice, and not without end', async () => {
+    const refusal = (person: Person, name: string) =>
+      person.refusal(rooms.putCall, { params: { callId: randomUUID() }, body: { organisationId: home.node(name).id } })
+    expect(await refusal(outsider, '甲村党支部')).toMatchObject({ code: 'OUT_OF_REACH' })
+    expect(await refusal(secretary, '省委')).toMatchObject({ code: 'OUT_OF_REACH' })
+    expect(await refusal(await home.signIn('MEMBER', '乙村党支部'), '甲村党支部')).toMatchObject({ code: 'OUT_OF_REACH' })
+    expect(await refusal(secretary, '乙村党支部')).toMatchObject({ code: 'NOBODY_ANSWERS' })
+    const eager = await home.signIn('COMMITTEE_ADMIN', '乙镇党委')
+    const asked = (callId: string) => ({ params: { callId }, body: { organisationId: home.node('丙村党支部').id } })
+    const once = asked(randomUUID())
+    expect(await eager.call(rooms.putCall, once)).toEqual(await eager.call(rooms.putCall, once))
+    const statuses: number[] = []
+    // Enough for two windows, should one end meanwhile.
+    for (let n = 0; n < 11; n++) statuses.push((await eager.ask(rooms.putCall, asked(randomUUID()))).status)
+    expect(statuses).toContain(429)
+  })
+
+  test('to who is on duty rings for them alone', async () => {
+    const id = randomUUID()
+    const clerk = await home.signIn('RECORDER', '甲镇党委', { name: '罗小琴' })
+    const other = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '赵国华' })
+    const town = home.node('甲镇党委').id
+    const answers = { name: '夜班', who: '罗小琴', leader: '赵国华', phone: '0873-5221234' }
+    await other.call(putEntry, { params: { organisationId: town, register: 'shifts', entryId: id }, body: { answers } })
+    await callPlace(secretary, town, id)
+    expect([await tasksOf(clerk, 'rooms.answer'), await tasksOf(other, 'rooms.answer')].map(({ length }) => length)).toEqual([1, 0])
+  })
+})
+
+describe('in a room', () => {
+  test('the roster has spans and watchers, and what was written outlives a line that drops', async () => {
+    const { roomId, host, called } = await answered()
+    const watcher = await enter(recorder, roomId, true)
+    const [first, watching] = [await called.sit(origin), await watcher.sit(origin)]
+    const id = randomUUID()
+    await Promise.all([called.says('听得到吗', id), called.says('听得到吗', id)])
+    first.leave()
+    const again = await called.sit(origin)
+    const people = async () =>
+      (await host.sees()).people.map(({ name, part, spans }) => [name, part, spans.map(({ until }) => until === null)])
+    await expect.poll(people, patience).toEqual([
+      ['周丽萍', 'HOST', []],
+      ['李阿普', 'MEMBER', [false, true]],
+      ['白云芬', 'WATCHER', [true]],
+    ])
+    expect((await called.sees()).messages).toMatchObject([{ name: '李阿普', text: { zh: '听得到吗' } }])
+    await expect.poll(() => again.all.find(({ name }) => name === '白云芬')?.mayPublish, patience).toBe(false)
+    const wall = await transact(home.house.pool, (ctx) => roomsNow(ctx, [roomId, randomUUID()]))
+    expect([...wall.values()].map((room) => room.people.length)).toEqual([2])
+    expect(await called.refusal(rooms.endRoom)).toMatchObject({ code: 'NOT_HOST' })
+    await host.do(rooms.endRoom)
+    await expect.poll(() => [again.ending, watching.ending], patience).toEqual(['closed', 'closed'])
+    expect(await called.sees()).toMatchObject({ state: 'ENDED', messages: [] })
+    expect(await called.refusal(rooms.getGrant)).toMatchObject({ code: 'ROOM_ENDED' })
+  })
+
+  test('a key opens its own seat, for its owner, while they are signed in; no scope opens the rows', async () => {
+    const { roomId, host } = await ringBranch()
+    const person = await secretary.elsewhere(home.house)
+    const called = await enter(person, roomId)
+    await called.says('你好')
+    expect(await person.refusal(rooms.getRoom, { params: { seatId: host.seatId }, secret: called.key })).toMatchObject({ status: 404 })
+    const stolen = { params: { seatId: called.seatId }, secret: called.key }
+    expect(await outsider.refusal(rooms.getRoom, stolen)).toMatchObject({ status: 404 })
+    await person.call(signOut)
+    expect(await called.refusal(rooms.getRoom)).toMatchObject({ status: 401 })
+    const above = inNameOf(
+      { id: caller.accountId },
+      { id: caller.postId, role: 'ORG_DEPARTMENT', node: home.node('省委'), from: '', until: null },
+    )
+    const count = (ctx: Context) =>
+      ctx.query(sql`select from rooms.seat union all select from rooms.message union all select from rooms.span`)
+    expect(await transact(home.house.pool, count, { caller: above })).toEqual([])
+  })
+
+  test('a guest needs only the link, is shown as a guest, reads nothing from before, and goes with the link', async () => {
+    const { host, called } = await answered()
+    await called.says('内部的话')
+    expect(await called.refusal(rooms.putInvitation, { params: { invitationId: randomUUID() }, body: {} })).toMatchObject({
+      code: 'NOT_HOST',
+    })
+    const { url } = await invite(host)
+    const { invitationId, secret } = readLink(url)
+    const look = (given = secret) => home.stranger.refusal(rooms.getInvitation, { params: { invitationId }, secret: given })
+    expect(await look(`${secret}x`)).toMatchObject({ status: 404 })
+    const guest = await enterByLink(home.stranger, url, '周丽萍')
+    const sitting = await guest.sit(origin)
+    expect(await guest.sees()).toMatchObject({ messages: [], invitations: [] })
+    expect((await host.sees()).people.at(-1)).toMatchObject({ name: '周丽萍', part: 'GUEST' })
+    await host.do(rooms.revokeInvitation, { params: { invitationId } })
+    await expect.poll(() => sitting.ending, patience).toBe('thrownOut')
+    expect(await look()).toMatchObject({ code: 'INVITATION_OVER' })
+    const old = readLink((await invite(host)).url)
+    await later(sql`update rooms.invitation set until = until - interval '4 hours 1 second' where id = ${old.invitationId}`)
+    expect(
+      await home.stranger.refusal(rooms.getInvitation, { params: { invitationId: old.invitationId }, secret: old.secret }),
+    ).toMatchObject({
+      code: 'INVITATION_OVER',
+    })
+  })
+
+  test('who is removed stays out, as a watcher too, until the host lets them in', async () => {
+    const { roomId, host, called } = await answered()
+    const sitting = await called.sit(origin)
+    const removal = (removed: boolean) => ({ params: { otherId: called.seatId }, body: { removed } })
+    await host.do(rooms.putRemoval, removal(true))
+    await expect.poll(() => sitting.ending, patience).toBe('thrownOut')
+    expect(await called.refusal(rooms.getGrant)).toMatchObject({ code: 'REMOVED' })
+    expect(await secretary.refusal(rooms.enterRoom, { params: { roomId }, body: { watches: true } })).toMatchObject({ code: 'REMOVED' })
+    await host.do(rooms.putRemoval, removal(false))
+    const back = await called.sit(origin)
+    await transact(home.house.pool, (ctx) => putOut(ctx, home.house.services, roomId, secretary.accountId))
+    await expect.poll(() => back.ending, patience).toBe('thrownOut')
+  })
+
+  test('who has lost the post, or was signed out, does nothing more with the key and does not stay; the links of a host go too', async () => {
+    const leaving = await home.signIn('RECORDER', '甲村党支部', { name: '卸任的' })
+    const { roomId, host } = await ringBranch()
+    const lost = await secretary.elsewhere(home.house)
+    const [former, stolen, staying] = [await enter(leaving, roomId), await enter(lost, roomId), await enter(recorder, roomId)]
+    const guest = await enterByLink(home.stranger, (await invite(host)).url, '来宾')
+    const sittings = await Promise.all([former, stolen, host, guest, staying].map((sitter) => sitSeen(sitter, staying)))
+    const endPost = async ({ postId }: Person) => {
+      await home.inside((ctx) => home.house.services.identity.endPost(ctx, postId))
+      home.house.services.forget()
+    }
+    await Promise.all([endPost(leaving), lost.call(signOut)])
+    for (const operation of [rooms.getRoom, rooms.getGrant]) expect(await former.refusal(operation)).toMatchObject({ status: 404 })
+    await doJob('rooms.putOutLapsed')
+    const out = () => sittings.map(({ ending }) => ending === 'thrownOut')
+    await expect.poll(out, patience).toEqual([true, true, false, false, false])
+    await endPost(caller)
+    expect(await host.refusal(rooms.putRecording, { body: { on: true } })).toMatchObject({ status: 404 })
+    await doJob('rooms.putOutLapsed')
+    await expect.poll(out, patience).toEqual([true, true, true, true, false])
+  })
+
+  test('a guest reads nothing unseen, and keeps no spare seat; a host who is put out does not come back by their own link', async () => {
+    const { roomId, host, called } = await answered()
+    const { url } = await invite(host)
+    const [guest, spare] = [await enterByLink(home.stranger, url, '来宾'), await enterByLink(home.stranger, url, '另一个')]
+    await called.says('内部的话')
+    await called.do(rooms.putPicture, { params: { pictureId: randomUUID() }, body: await picture() })
+    const page = { params: { pictureId: (await host.sees()).shown?.pictureId ?? '' } }
+    await guest.says('进不来')
+    expect(await guest.sees()).toMatchObject({ messages: [{ name: '来宾' }], shown: null })
+    expect(await guest.refusal(rooms.getShown, page)).toMatchObject({ status: 404 })
+    await sitSeen(guest, host)
+    expect(await guest.sees()).toMatchObject({ messages: [{ name: '李阿普' }, { name: '来宾' }], shown: page.params })
+    await host.do(rooms.putRemoval, { params: { otherId: guest.seatId }, body: { removed: true } })
+    expect(await spare.refusal(rooms.getGrant)).toMatchObject({ code: 'REMOVED' })
+    const { invitationId, secret } = readLink((await invite(host)).url)
+    await transact(home.house.pool, (ctx) => putOut(ctx, home.house.services, roomId, caller.accountId))
+    expect(await home.stranger.refusal(rooms.getInvitation, { params: { invitationId }, secret })).toMatchObject({
+      code: 'INVITATION_OVER',
+    })
+  })
+
+  test('nobody keeps a room busy without end, and a consent can be withdrawn all the same', async () => {
+    const { host } = await ringBranch()
+    const guest = await enterByLink(home.stranger, (await invite(host)).url, '来宾')
+    await host.do(rooms.putRecording, { body: { on: true } })
+    const yes = { body: { consents: true } }
+    await guest.do(rooms.putConsent, yes)
+    await guest.do(rooms.getGrant)
+    // The next minute too, should this one end meanwhile.
+    await later(sql`
+      insert into platform.attempt (kind, key, window_start, count)
+      select kind, key, window_start + n * interval '1 minute', 1000 from platform.attempt, generate_series(0, 1) n
+      where key = ${home.house.services.secrets.passing('seat', guest.seatId)} group by 1, 2, 3
+      on conflict (kind, key, window_start) do update set count = 1000`)
+    await guest.do(rooms.putConsent, { body: { consents: false } })
+    for (const [operation, given] of [
+      [rooms.putConsent, yes],
+      [rooms.getGrant, {}],
+      [rooms.putShownAway, { params: { pictureId: randomUUID() } }],
+    ] as const)
+      expect(await guest.refusal(operation, given)).toMatchObject({ status: 429 })
+    for (const text of ['\u0000', '\ud800'])
+      expect(
+        (await caller.ask(rooms.putMessage, { params: { seatId: host.seatId, messageId: randomUUID() }, body: { text }, secret: host.key }))
+          .status,
+      ).toBeLessThan(500)
+  })
+
+  test('a page is shown to all and goes with the room; a picture for the evidence is announced and stays', async () => {
+    const { roomId, host, called } = await answered()
+    const page = { params: { pictureId: randomUUID() }, body: await picture() }
+    await called.do(rooms.putPicture, page)
+    const { shown } = await host.sees()
+    const bytes = (await host.do(rooms.getShown, { params: { pictureId: shown?.pictureId ?? '' } })) as Buffer
+    expect((await sharp(bytes).metadata()).format).toBe('jpeg')
+    const pdf = { params: { pictureId: randomUUID() }, body: Buffer.from('%PDF-1.4') }
+    expect((await called.refusal(rooms.putPicture, pdf)).title).toContain('拍一张照片')
+    const taken = { params: { pictureId: randomUUID() }, query: { of: called.seatId }, body: page.body }
+    expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NOT_FOR_THIS_PART' })
+    await sitSeen(called, host)
+    await host.do(rooms.putPicture, taken)
+    await host.do(rooms.putPicture, taken)
+    expect((await called.sees()).messages.map(({ text }) => text.zh)).toEqual(['周丽萍拍下了李阿普的画面，留作佐证。'])
+    await host.do(rooms.endRoom)
+    expect((await caller.call(rooms.getRoomRecord, { params: { roomId } })).pictures).toMatchObject([{ ofName: '李阿普' }])
+    expect(await later(sql`select from platform.file where id = ${shown?.pictureId}`)).toEqual([])
+  })
+})
+
+describe('a recording', () => {
+  test('holds those who consent and nobody else: not who is silent, comes late, withdraws, or consented last time', async () => {
+    const { roomId, host, called } = await answered()
+    const sitting = await host.sit(origin)
+    await called.sit(origin)
+    const recorded = () => sitting.all.filter(({ isRecorded }) => isRecorded).map(({ name }) => name)
+    const consent = (consents: boolean) => called.do(rooms.putConsent, { body: { consents } })
+    expect(await called.refusal(rooms.putConsent, { body: { consents: true } })).toMatchObject({ code: 'NOT_RECORDING' })
+    await host.do(rooms.putRecording, { body: { on: true } })
+    await (await enter(recorder, roomId)).sit(origin)
+    await expect.poll(() => [sitting.all.length, recorded()], patience).toEqual([3, ['周丽萍']])
+    await consent(true)
+    await expect.poll(recorded, patience).toEqual(['周丽萍', '李阿普'])
+    await consent(false)
+    await expect.poll(recorded, patience).toEqual(['周丽萍'])
+    expect((await host.sees()).messages.at(-1)?.text.zh).toBe('李阿普不同意录像：不录这一方的声音和画面，照常参加。')
+    const taken = { params: { pictureId: randomUUID() }, query: { of: called.seatId }, body: await picture() }
+    expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NO_CONSENT' })
+    await host.do(rooms.putRecording, { body: { on: false } })
+    expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NO_CONSENT' })
+    await host.do(rooms.putRecording, { body: { on: true } })
+    await consent(true)
+    await host.do(rooms.putRecording, { body: { on: false } })
+    await expect.poll(recorded, patience).toEqual([])
+    await host.do(rooms.putRecording, { body: { on: true } })
+    await expect.poll(recorded, patience).toEqual(['周丽萍'])
+    await host.do(rooms.endRoom)
+  })
+
+  test('is kept once, never without consent, played on record by those entitled, and gone within a year', async () => {
+    const { roomId, host, called } = await answered()
+    await host.do(rooms.putRecording, { body: { on: true } })
+    const path = join(home.dataDir, 'part.webm')
+    await writeFile(path, 'a part')
+    const part = { type: 'recorded', room: roomId, startedAt: new Date(), seconds: 3, path, bytes: 6, mediaType: 'video/webm' } as const
+    const fileId = randomUUID()
+    const quiet = { ...home.house.services, log: home.house.log.child({}, { level: 'silent' }) }
+    for (const [person, id] of [
+      [host.seatId, fileId],
+      [host.seatId, fileId],
+      [called.seatId, randomUUID()],
+    ] as const)
+      await hear(quiet, { ...part, person, id })
+    await host.do(rooms.endRoom)
+    const params = { roomId, fileId }
+    expect((await secretary.call(rooms.getRoomRecord, { params: { roomId } })).recordings).toMatchObject([{ id: fileId, name: '周丽萍' }])
+    for (const person of [outsider, recorder]) expect(await person.refusal(rooms.getRoomFile, { params })).toMatchObject({ status: 404 })
+    expect(String(await secretary.call(rooms.getRoomFile, { params }))).toBe('a part')
+    expect(await later(sql`select actor_name from platform.audit where operation = 'rooms.getRoomFile'`)).toEqual([{ actorName: '李阿普' }])
+    const age = async (by: string) => {
+      await later(sql`update rooms.recording set started_at = platform.now() - ${by}::interval`)
+      await doJob('rooms.forgetOld')
+      return later(sql`select from platform.file where id = ${fileId}`)
+    }
+    expect(await age('11 months')).toHaveLength(1)
+    expect(await age('364 days 12 hours')).toHaveLength(0)
+  })
+})
+
+test('a call that everybody has left ends by itself, and one with somebody in it does not', async () => {
+  const [left, going] = [await answered(), await answered()]
+  await going.called.sit(origin)
+  await expect.poll(async () => (await going.host.sees()).people.some(({ here }) => here), patience).toBe(true)
+  await later(sql`update rooms.room set opened_at = opened_at - interval '1 hour' where id in (${left.roomId}, ${going.roomId})`)
+  await doJob('rooms.endLeft')
+  expect([(await left.host.sees()).state, (await going.host.sees()).state]).toEqual(['ENDED', 'OPEN'])
+  await going.host.do(rooms.endRoom)
+})
+
+test('a hybrid gathering: those expected find it on 今天, spans propose who was there, the recorder decides', async () => {
+  const [memberId = ''] = await home.addMembers('甲村党支部', 2)
+  const member = await home.signIn('MEMBER', '甲村党支部', { memberId })
+  const params = { organisationId: branch(), gatheringId: randomUUID() }
+  const at = new Date().toISOString()
+  const plan = { title: '主题党日', segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }], plannedStart: at }
+  const { version } = await recorder.call(meetings.putGathering, { params, body: { ...plan, mode: 'ONSITE' } })
+  expect(await recorder.refusal(openVideo, { params, body: {} })).toMatchObject({ code: 'NO_VIDEO' })
+  await recorder.call(meetings.putGathering, { params, body: { ...plan, mode: 'HYBRID', version } })
+  await recorder.call(meetings.notifyGathering, { params })
+  await recorder.call(meetings.startGathering, { params, body: { at } })
+  expect(await tasksOf(member, 'meetings.video')).toHaveLength(1)
+  const above = await home.signIn('ORG_DEPARTMENT', '甲县委')
+  expect(await above.refusal(openVideo, { params, body: {} })).toMatchObject({ code: 'NOT_ON_ROSTER' })
+  const { roomId } = await member.call(openVideo, { params, body: {} })
+  expect(await above.refusal(rooms.enterRoom, { params: { roomId }, body: { watches: true } })).toMatchObject({ status: 404 })
+  const sitting = await (await enter(member, roomId)).sit(origin)
+  await expect.poll(async () => (await recorder.call(getVideo, { params })).wereThere, patience).toMatchObject([{ memberId }])
+  expect((await member.call(getVideo, { params })).wereThere).toEqual([])
+  expect((await recorder.call(meetings.getGathering, { params })).present).toBe(0)
+  const rows = [{ memberId, state: 'PRESENT_ONLINE' as const, deviceAt: at }]
+  expect((await recorder.call(putAttendance, { params, body: { rows } })).present).toBe(1)
+  await doJob('rooms.putOutLapsed')
+  await (await enter(recorder, roomId)).do(rooms.endRoom)
+  await expect.poll(() => sitting.ending, patience).toBe('closed')
+  await member.call(openVideo, { params, body: {} })
+  expect(await member.refusal(rooms.enterRoom, { params: { roomId }, body: {} })).toMatchObject({ code: 'ROOM_ENDED' })
+})

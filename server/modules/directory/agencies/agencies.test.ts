@@ -1,0 +1,91 @@
+/** Given the agencies of the province: whoever asks is sent to the nearest one that answers, and their heads put right what they say. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listAnswering, putCharge } from '#contract/directory/agencies'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { listDuties } from '#contract/party-life/duties'
+import { me } from '#contract/portal/identity'
+import { listGatherings } from '#contract/party-life/meetings'
+import { getOrganisation } from '#contract/directory/organisations'
+import { findPlaces, grantPost, listPosts } from '#contract/portal/posts'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { agencies } from '#modules/directory/agencies'
+import { areas } from '#modules/directory/areas'
+import { dayOf } from '#rules'
+import { agencyId } from './seed.ts'
+
+const [county, town, village] = ['532530000000', '532530102000', '532530102201']
+let place: OpenTestHouse
+let head: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await place.inside(async (ctx) => {
+    await areas.seed?.(ctx, place.house.services)
+    await agencies.seed?.(ctx, place.house.services)
+    await agencies.seed?.(ctx, place.house.services)
+  })
+  const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, agencyId(county)))
+  if (node === undefined) throw new Error('no government in the county')
+  head = await place.signIn('AGENCY_HEAD', node)
+})
+afterAll(() => place.close())
+
+const answering = async (area: string, matter?: 'DISABILITY') =>
+  (await place.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ name }) => name)
+
+test('each place has who answers for a matter, the nearest first', async () => {
+  expect(await answering(village, 'DISABILITY')).toEqual([
+    '金水河村便民服务站',
+    '金水河镇便民服务中心',
+    '金平县残疾人联合会',
+    '红河州残疾人联合会',
+    '云南省残疾人联合会',
+  ])
+  expect((await answering(county)).slice(0, 2)).toEqual(['金平县政务服务管理局', '红河州政务服务管理局'])
+  expect(await answering('440000000000')).toEqual([])
+})
+
+test('the head says who answers for what', async () => {
+  // In this county 民政 looks after the disabled too.
+  const civil = agencyId(county, 'CIVIL_AFFAIRS')
+  const charge = { params: { agencyId: agencyId(county), matter: 'DISABILITY' as const }, body: { answeredBy: civil } }
+  expect((await head.call(putCharge, charge)).departments.find(({ id }) => id === civil)?.matters).toEqual(['CIVIL_AFFAIRS', 'DISABILITY'])
+  expect((await answering(village, 'DISABILITY'))[2]).toBe('金平县民政局')
+  const elsewhere = { ...charge, body: { answeredBy: agencyId('530602000000', 'CIVIL_AFFAIRS') } }
+  expect(await head.refusal(putCharge, elsewhere)).toMatchObject({ fields: [{ path: 'body.answeredBy' }] })
+  const other = { params: { ...charge.params, agencyId: agencyId('530602000000') }, body: charge.body }
+  expect((await head.refusal(putCharge, other)).status, 'another county').toBe(404)
+})
+
+test('posts are given at agencies as at organisations, and only those that exist there', async () => {
+  const security = await place.signIn('SECURITY_ADMIN', '省委')
+  const second = await place.signIn('SECURITY_ADMIN', '省委')
+  const [found] = (await security.call(findPlaces, { query: { q: '金水河镇便民' } })).items
+  expect(found).toMatchObject({ id: agencyId(town), name: '金水河镇便民服务中心' })
+  const params = { organisationId: agencyId(town), postId: randomUUID() }
+  const body = { name: '李窗口', phone: '19800007001', role: 'AGENCY_HEAD' as const, from: dayOf(new Date()), until: null }
+  expect(await security.refusal(grantPost, { params, body: { ...body, role: 'BRANCH_SECRETARY' } })).toMatchObject({
+    fields: [{ path: 'body.role' }],
+  })
+  const atBranch = { params: { ...params, organisationId: place.node('甲镇党委').id }, body }
+  expect(await security.refusal(grantPost, atBranch)).toMatchObject({ fields: [{ path: 'body.role' }] })
+  expect(await security.refusal(grantPost, { params, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  const [wish] = (await second.call(listAgreements)).others
+  await second.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true } })
+  expect((await security.call(listPosts, { params: { organisationId: agencyId(town) } })).items).toMatchObject([
+    { personName: '李窗口', role: 'AGENCY_HEAD' },
+  ])
+  expect((await head.call(me)).posts).toMatchObject([{ role: 'AGENCY_HEAD', organisationName: '金平县人民政府' }])
+})
+
+// Was: whoever stands at the top of the party's tree reached agencies too, where nothing of an organisation is on record.
+test('the party and the government reach into their own tree only', async () => {
+  const province = await place.signIn('ORG_DEPARTMENT', '省委')
+  const answers = await Promise.all(
+    [getOrganisation, listGatherings, listDuties].map((operation) =>
+      province.ask(operation, { params: { organisationId: agencyId(county) } }),
+    ),
+  )
+  expect(answers.map(({ status }) => status)).toEqual([404, 404, 404])
+})

@@ -1,0 +1,72 @@
+/** Closing an agency. Matters and posts change at once; cases, bookings and registers follow the event in their own modules. */
+import * as contract from '#contract/directory/agencies'
+import type { BodyOf } from '#contract/operation'
+import { cannot, type Context, DomainError, endPostsAt, inTurn, mustAgree, type Node, type Services, sql, tell, wrong } from '#platform'
+import { dayOf } from '#rules'
+import { agencyId } from './seed.ts'
+
+type Input = BodyOf<typeof contract.closeAgency>
+
+/** The discipline office of its county: no other may read what is confided to it, and it takes over nobody's work. */
+const confidedIn = ({ county }: Node) => agencyId(`${county}000000`, 'DISCIPLINE')
+
+/** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE */
+async function refuseClosing(ctx: Context, node: Node): Promise<void> {
+  if (ctx.post.node.id === node.id) throw cannot('ASK_SUPERIOR', '撤销本机构，请由上级机构办理。', 'The agency above closes this one.')
+  if (node.id === confidedIn(node))
+    throw cannot(
+      'KIND_NOT_APPLICABLE',
+      '纪委监委信访室的办件不能交给别的机构，不能撤销。',
+      'No other office may have its cases, so it stays.',
+    )
+  if ((await ctx.find(sql`select from agencies.agency where parent_id = ${node.id} and closed_on is null limit 1`)) !== undefined)
+    throw cannot('KIND_NOT_APPLICABLE', '它下面还有机构，请先撤销下面的。', 'There are agencies below it; close those first.')
+}
+
+/** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE, INVALID, ENDED, AGREEMENT_NEEDED */
+export async function closeAgency(ctx: Context, services: Services, node: Node, input: Input): Promise<void> {
+  const { id, parentId, kind, name } = node
+  // Two that name each other at one moment: the second finds its successor closed.
+  await inTurn(ctx, 'closing agencies')
+  const { successorId } = await ctx.get(sql<{ successorId: string | null }>`select successor_id from agencies.agency where id = ${id}`)
+  if (successorId === input.successorId) return
+  if (successorId !== null) throw new DomainError('ENDED')
+  await refuseClosing(ctx, node)
+  const next = await ctx.find(sql<Pick<Node, 'id' | 'name' | 'path'>>`
+    select id, name, path from agencies.agency
+    where id = ${input.successorId} and id not in (${id}, ${confidedIn(node)}) and closed_on is null
+      and (id = ${parentId} or (parent_id = ${parentId} and kind = ${kind}))`)
+  if (next === undefined)
+    throw wrong(
+      'INVALID',
+      'body.successorId',
+      '请选它的上级，或同一上级下的同类机构。',
+      'Choose the agency above it, or one of its kind below that.',
+    )
+  await mustAgree(ctx, services, {
+    operation: contract.closeAgency,
+    needs: 'change:agency',
+    node,
+    about: {
+      zh: `撤销${name}，由${next.name}接办；它的岗位和对接密钥随即结束，不能恢复。依据：${input.source}`,
+      en: `Close ${name} for good; ${next.name} takes over, and its posts and keys end. ${input.source}`,
+    },
+    asked: { params: { agencyId: id }, body: input },
+  })
+  await ctx.query(sql`
+    update agencies.agency set successor_id = ${next.id}, closed_on = coalesce(closed_on, ${dayOf(ctx.now)}) where id = ${id} or successor_id = ${id}`)
+  await ctx.query(sql`update agencies.charge set agency_id = ${next.id} where agency_id = ${id}`)
+  await tell(ctx, await endPostsAt(ctx, id), {
+    kind: 'agencies.closed',
+    title: { zh: `${name}已经撤销`, en: `${name} has been closed` },
+    body: {
+      zh: `它的事由${next.name}接办。您在那里的岗位随之结束；新的岗位请找安全管理员授予。`,
+      en: `${next.name} takes over. Your post there ends with it; the security administrator grants a new one.`,
+    },
+    because: { zh: `您在${name}有岗位。`, en: `You held a post at ${name}.` },
+    href: '/me',
+    once: `agencies.closed:${id}`,
+  })
+  ctx.happened('agencies.agency.closed', node, id, { data: { into: next.id, intoPath: next.path, source: input.source } })
+  ctx.after(() => services.forget())
+}

@@ -1,0 +1,83 @@
+/** Agencies as places in the hierarchy: posts are held there as at organisations. */
+import { isAgency } from '#contract/roles'
+import { findNodes, nameOf, superiorPaths } from '#modules/directory/organisations'
+import { type Context, few, type Node, type RawBuilder, Scope, sql } from '#platform'
+
+/** Party organisations and government agencies: wherever posts are held. Ids that do not exist are left out. */
+export async function findPlaces(ctx: Context, ids: readonly string[]): Promise<Node[]> {
+  const organisations = await findNodes(ctx, ids)
+  if (organisations.length === ids.length) return organisations
+  const agencies = await ctx.query(sql<Node>`
+    select id, path, county, name, kind, parent_id, closed_on is not null as ended from agencies.agency where id = any(${ids}::uuid[])`)
+  return [...organisations, ...agencies]
+}
+
+/** Who stands above an agency and is not closed, the nearest first; undefined for a party organisation, whose superiors are its own kind. */
+export async function agenciesAbove(ctx: Context, path: string): Promise<Pick<Node, 'id' | 'name' | 'path'>[] | undefined> {
+  const rows = await ctx.query(sql<Pick<Node, 'id' | 'name' | 'path'>>`
+    select id, name, path from agencies.agency where path = any(${few([...superiorPaths(path), path], 'text')})
+      and (closed_on is null or path = ${path}) order by length(path) desc`)
+  return rows[0]?.path === path ? rows.slice(1) : undefined
+}
+
+/** Who does the work of a place: itself, or once an agency is closed its successor. */
+export const successorOf = async (
+  ctx: Context,
+  place: Pick<Node, 'id' | 'name' | 'path' | 'ended'>,
+): Promise<Pick<Node, 'id' | 'name' | 'path'>> =>
+  (place.ended
+    ? await ctx.find(sql<Pick<Node, 'id' | 'name' | 'path'>>`
+      select s.id, s.name, s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where g.id = ${place.id}`)
+    : undefined) ?? place
+
+/** SQL: an array of the id of a place, and those of the closed agencies whose work it does. */
+export const andSucceeded = (id: string) =>
+  sql<string[]>`(${id}::uuid || array(select g.id from agencies.agency g where g.successor_id = ${id}))`
+
+/** The path of all those to whom a place speaks: a department of a government speaks to the offices and stations below that government. */
+export const reachOf = (path: string): string => path.replace(/(?<=\/)d\d{1,6}\/$/, '')
+
+/** SQL: the everyday name of a party organisation or an agency. */
+export const placeName = (id: RawBuilder<unknown>) =>
+  sql<string>`coalesce(${nameOf(id)}, (select g.name from agencies.agency g where g.id = ${id}))`
+
+/** Places with these names in the tree of one, there and below; those that have ended are left out. */
+export async function findPlacesNamed(ctx: Context, place: Pick<Node, 'kind' | 'path'>, names: readonly string[]): Promise<Node[]> {
+  const [table, name] = isAgency(place) ? [sql`agencies.agency`, sql`name`] : [sql`organisations.organisation`, sql`short_name`]
+  const named = await ctx.query(sql<{ id: string }>`
+    select id from ${table} where ${new Scope(place.path).covers(sql`path`)} and ${name} = any(${[...new Set(names)]}::text[])`)
+  const places = await findPlaces(
+    ctx,
+    named.map(({ id }) => id),
+  )
+  return places.filter(({ ended }) => !ended)
+}
+
+/** SQL: `id` and `county` of all places of both trees, also of those that have ended. */
+export const placesAll = sql`select id, county from organisations.organisation union all select id, county from agencies.agency`
+
+/** SQL: ids of a place and of all below it in its own tree, also of those that have ended. */
+export const placesWithin = (place: Pick<Node, 'kind' | 'path'>): RawBuilder<unknown> =>
+  sql`select id from ${isAgency(place) ? sql`agencies.agency` : sql`organisations.organisation`} where ${new Scope(place.path).covers(sql`path`)}`
+
+/** SQL: `county` and `organisation_id` of the agencies of one county. */
+export const agenciesOf = (county: string): RawBuilder<unknown> =>
+  sql`select county, id as organisation_id from agencies.agency where county = ${county}`
+
+/** SQL: under whom agencies stand, as `placesOf` says it of organisations; they never move. @param among a relation of ids, undefined for all */
+export const agencyPlacesOf = (among: RawBuilder<unknown> | undefined): RawBuilder<unknown> => sql`
+  with recursive climbed as (
+    select county, id as organisation_id, parent_id as above, array[id] as adds_to, array[county] as adds_to_counties
+    from agencies.agency where ${among === undefined ? sql`true` : sql`id in (${among})`}
+    union all
+    select c.county, c.organisation_id, g.parent_id, array_prepend(g.id, c.adds_to), array_prepend(g.county, c.adds_to_counties)
+    from climbed c join agencies.agency g on g.id = c.above)
+  select county, organisation_id, '' as since, null::text as until, adds_to, adds_to_counties from climbed where above is null`
+
+/** Agencies in a scope whose name holds these characters, the highest first, each with the place it works for. */
+export const searchAgencies = (ctx: Context, scope: Scope, words: string, limit: number) =>
+  ctx.query(sql<{ id: string; name: string; trail: string }>`
+    select g.id, g.name, (select string_agg(a.short_name, ' › ' order by a.code) from areas.area a, areas.area own
+      where own.code = g.area_code and a.code = any(own.above)) as trail
+    from agencies.agency g where ${scope.covers(sql`g.path`)} and position(${words} in g.name) > 0 and g.closed_on is null
+    order by length(g.path), g.path limit ${limit}`)

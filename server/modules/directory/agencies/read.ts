@@ -1,0 +1,97 @@
+/** Reading agencies, and finding who answers for a matter in a place. */
+import { actsAsCounty, isGrouping } from '#modules/directory/areas'
+import type { ReturnsOf } from '#contract/operation'
+import { areaLevels } from '#contract/directory/areas'
+import type * as contract from '#contract/directory/agencies'
+import { type Context, DomainError, type RawBuilder, relation, sql } from '#platform'
+
+type Agency = ReturnsOf<typeof contract.getAgency>['departments'][number]
+
+const read = (ctx: Context, which: RawBuilder<unknown>): Promise<Agency[]> =>
+  ctx.query(sql<Agency>`
+    select g.id, g.name, g.kind, a.level, g.area_code, a.short_name as "areaName", g.address, g.phone, g.hours,
+      array(select c.matter from agencies.charge c where c.agency_id = g.id and c.area_code = g.area_code order by c.matter) as matters
+    from agencies.agency g join areas.area a on a.code = g.area_code ${which}`)
+
+/** Who answers, the nearest first: at each level whoever has the matter, else whoever takes what nobody else answers for. */
+export const listAnswering = (ctx: Context, area: string, matter: string): Promise<Agency[]> =>
+  read(
+    ctx,
+    sql`
+    where g.id in (select distinct on (c.area_code) c.agency_id from agencies.charge c
+      where c.area_code = any(select unnest(above || code) from areas.area where code = ${area}) and c.matter in (${matter}, 'ANY')
+      order by c.area_code, c.matter = 'ANY') order by a.code desc`,
+  )
+
+/** @throws DomainError NOT_FOUND */
+export async function find(ctx: Context, id: string): Promise<Agency> {
+  const [agency] = await read(ctx, sql`where g.id = ${id}`)
+  if (agency === undefined) throw new DomainError('NOT_FOUND')
+  return agency
+}
+
+/** The place for which an agency works. @throws DomainError NOT_FOUND */
+export const areaOf = async (ctx: Context, id: string): Promise<string> =>
+  (await ctx.get(sql<{ areaCode: string }>`select area_code from agencies.agency where id = ${id}`)).areaCode
+
+/** With the departments or stations below it. @throws DomainError NOT_FOUND */
+export async function get(ctx: Context, id: string): Promise<ReturnsOf<typeof contract.getAgency>> {
+  const [agency, below, alsoFor] = await Promise.all([
+    find(ctx, id),
+    read(
+      ctx,
+      sql`where g.parent_id = ${id} and g.kind in ('DEPARTMENT', 'STATION') and g.closed_on is null order by length(g.path), g.path`,
+    ),
+    ctx.query(sql<{ code: string; name: string }>`
+      select a.code, a.short_name as name from agencies.agency g join agencies.agency s on s.id = g.successor_id join areas.area a on a.code = g.area_code
+      where s.id = ${id} and g.kind = s.kind and g.area_code <> s.area_code order by a.code`),
+  ])
+  const ofKind = (wanted: Agency['kind']) => below.filter(({ kind }) => kind === wanted)
+  return { ...agency, departments: ofKind('DEPARTMENT'), stations: ofKind('STATION'), alsoFor }
+}
+
+/** What agencies say of themselves, as their register has it. */
+export const sayOfAgencies = (ctx: Context, cards: readonly Pick<Agency, 'id' | 'name' | 'address' | 'phone' | 'hours'>[]) =>
+  ctx.query(sql`
+    update agencies.agency g set name = c.name, address = c.address, phone = c.phone, hours = c.hours,
+      version = g.version + ((g.name, g.address, g.phone, g.hours) <> (c.name, c.address, c.phone, c.hours))::int
+    from ${relation('agencies.agency', cards)} c where g.id = c.id`)
+
+/** An office that answers for something in a place. */
+export interface Office {
+  id: string
+  path: string
+  name: string
+}
+
+/**
+ * Who answers for each of these in a place, in order; undefined where nobody does. The matter `GOVERNMENT` asks for the government of the place itself.
+ * Where a level has no government, the one above does its work. The top agency answers for the levels above the served area, except where their head has to decide.
+ */
+export async function officesFor(
+  ctx: Context,
+  area: string,
+  wanted: readonly { matter: string; level: string; head?: true }[],
+): Promise<(Office | undefined)[]> {
+  const rows = await ctx.query(sql<Office & { n: number }>`
+    select w.n::int, g.id, g.path, g.name
+    from unnest(${wanted.map(({ matter }) => matter)}::text[], ${wanted.map(({ level }) => level)}::text[]) with ordinality as w(matter, level, n)
+    join areas.area own on own.code = ${area} join areas.area a on a.code = any(own.above || own.code)
+      and (a.level = w.level or (w.level = 'COUNTY' and ${actsAsCounty('a')})
+        or (w.level = 'PREFECTURE' and a.level = 'PROVINCE' and ${isGrouping(area.slice(0, 4).padEnd(12, '0'))}::boolean))
+    join lateral (select g.id, g.path, g.name from agencies.charge c join agencies.agency d on d.id = c.agency_id
+      join agencies.agency g on g.id = case when w.matter = 'GOVERNMENT' and d.kind = 'DEPARTMENT' then d.parent_id else d.id end
+      where c.area_code = a.code and c.matter in (w.matter, 'ANY') order by c.matter = 'ANY' limit 1) g on true`)
+  const top =
+    rows.length === wanted.length
+      ? undefined
+      : await ctx.find(sql<Office & { level: string }>`
+        select g.id, g.path, g.name, a.level from agencies.agency g join areas.area a on a.code = g.area_code
+        where g.parent_id is null and g.area_code = any(select unnest(above || code) from areas.area where code = ${area}) order by a.code limit 1`)
+  const depthOf = (level: string) => (areaLevels as readonly string[]).indexOf(level)
+  return wanted.map(({ level, head }, i) => {
+    const isAboveTop = top !== undefined && head !== true && depthOf(level) < depthOf(top.level)
+    const found = rows.find(({ n }) => n === i + 1) ?? (isAboveTop ? top : undefined)
+    return found === undefined ? undefined : { id: found.id, path: found.path, name: found.name }
+  })
+}

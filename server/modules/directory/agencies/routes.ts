@@ -1,0 +1,53 @@
+import * as contract from '#contract/directory/agencies'
+import * as directory from '#contract/directory/directory'
+import { assertTopOrganisation } from '#modules/directory/organisations'
+import { type Context, DomainError, done, handle, type Handled, type Node, type Services, sql, wrong } from '#platform'
+import { getBounds, putBounds } from './bounds.ts'
+import { closeAgency } from './close.ts'
+import { putArea } from './editAreas.ts'
+import { find, get, listAnswering } from './read.ts'
+import { assignMatter, putAgency } from './save.ts'
+import { findCatalogueKeeper, findServedArea } from './servedArea.ts'
+
+/** Who answers for a matter in the place of this agency. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+async function charge(ctx: Context, node: Node, matter: string, answeredBy: string) {
+  const here = await find(ctx, node.id)
+  if (here.kind === 'DEPARTMENT') {
+    throw new DomainError('KIND_NOT_APPLICABLE', {
+      sentence: { zh: '部门分工由本级政府规定，请由政府办理。', en: 'Who answers for what is laid down by the government of the place.' },
+    })
+  }
+  const there = await ctx.find(
+    sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${here.areaCode} and closed_on is null`,
+  )
+  if (there === undefined) throw wrong('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
+  await assignMatter(ctx, here.areaCode, matter, answeredBy)
+  ctx.happened('agencies.agency.charged', node, node.id)
+  return get(ctx, node.id)
+}
+
+export const routes = (services: Services): Handled[] => [
+  handle(contract.listAnswering, async (ctx, { query }) => ({ items: await listAnswering(ctx, query.area, query.matter) })),
+  handle(contract.getAgency, (ctx, { params }) => get(ctx, params.agencyId)),
+  handle(contract.putCharge, (ctx, { node, params, body }) => charge(ctx, node, params.matter, body.answeredBy)),
+  handle(contract.closeAgency, (ctx, { node, body }) => done(closeAgency(ctx, services, node, body))),
+  handle(directory.getServedArea, async (ctx) => {
+    const area = await findServedArea(ctx)
+    return {
+      area: area === undefined ? null : { ...area, bounds: await getBounds(ctx, area.code) },
+      catalogueKeeperId: (await findCatalogueKeeper(ctx))?.id ?? null,
+    }
+  }),
+  handle(directory.putServedBounds, (ctx, { node, body }) => {
+    assertTopOrganisation(node)
+    return done(putBounds(ctx, node, body))
+  }),
+  handle(directory.putArea, (ctx, { node, body }) => {
+    assertTopOrganisation(node)
+    return done(putArea(ctx, services, node, body))
+  }),
+  handle(directory.putAgency, (ctx, { node, params, body }) => {
+    assertTopOrganisation(node)
+    return done(putAgency(ctx, services, params.agencyId, body))
+  }),
+]

@@ -1,0 +1,115 @@
+/** Finding areas. The table is small (16,495 rows), so a search reads it once and ranks what fits. */
+import type { z } from 'zod'
+import type { Area } from '#contract/directory/areas'
+import { type Context, type RawBuilder, sql } from '#platform'
+
+export type AreaFound = z.output<typeof Area>
+
+interface Row {
+  code: string
+  name: string
+  shortName: string
+  level: AreaFound['level']
+  parentCode: string | null
+  trail: string[]
+  children: number
+}
+
+const columns = sql`a.code, a.name, a.short_name, a.level, a.parent_code, a.above as trail, a.children`
+
+/** Adds the everyday names of the areas above, the province first. */
+async function present(ctx: Context, rows: Row[]): Promise<AreaFound[]> {
+  const codes = [...new Set(rows.flatMap((row) => row.trail))]
+  const named = await ctx.query(
+    sql<{ code: string; name: string }>`select code, short_name as name from areas.area where code = any(${codes}::text[])`,
+  )
+  const names = new Map(named.map(({ code, name }) => [code, name]))
+  return rows.map((row) => ({ ...row, trail: row.trail.map((code) => ({ code, name: names.get(code) ?? '' })) }))
+}
+
+const read = async (ctx: Context, query: RawBuilder<Row>) => present(ctx, await ctx.query(query))
+
+/** One area, or undefined. */
+export async function find(ctx: Context, code: string): Promise<AreaFound | undefined> {
+  return (await read(ctx, sql`select ${columns} from areas.area a where a.code = ${code}`))[0]
+}
+
+/** Areas directly below, by code. */
+export function listChildren(ctx: Context, code: string): Promise<AreaFound[]> {
+  return read(ctx, sql`select ${columns} from areas.area a where a.parent_code = ${code} order by a.code`)
+}
+
+/** Anybody may search, so one search looks at no more than so many places that what was typed may begin with. */
+const mostLooks = 12
+
+/**
+ * Areas by characters, pinyin or initials: the exact name first, then what begins so, then what contains it; higher levels first. Then those whose
+ * place above is typed before them: 昆明西山, 昆明市西山区, kmxs.
+ * @param within only this area and those below it
+ */
+export async function search(ctx: Context, text: string, within: string | undefined, limit: number): Promise<AreaFound[]> {
+  const found: AreaFound[] = []
+  const open = [{ rest: text.replaceAll(/\s/g, ''), above: [] as string[] }]
+  for (let looks = 0; looks < mostLooks; looks += 1) {
+    const next = open.shift()
+    if (next === undefined) break
+    const { rest, above } = next
+    found.push(...(await byOwnName(ctx, rest, within === undefined ? above : [within, ...above], limit)))
+    if (found.length >= limit) break
+    for (const place of await beginnings(ctx, rest, above)) open.push({ rest: place.rest, above: [...above, place.code] })
+  }
+  return [...new Map(found.map((area) => [area.code, area])).values()].slice(0, limit)
+}
+
+/** Places above others with which the typed text begins, in full or as one says them, and what comes after. */
+const beginnings = (ctx: Context, typed: string, above: readonly string[]) =>
+  ctx.query(sql<{ code: string; rest: string }>`
+    select a.code, substr(${typed}, max(length(part)) + 1) as rest
+    from areas.area a, unnest(array[name, short_name, regexp_replace(short_name, '.$', ''), pinyin,
+      regexp_replace(pinyin, '(sheng|shi|zhou|xian|qu|zhen|xiang|jiedao)$', ''), initials, regexp_replace(initials, '.$', '')]) as part
+    where a.children > 0 and a.above @> ${above}::text[] and length(part) between 2 and length(${typed}) - 1 and starts_with(lower(${typed}), part)
+    group by a.code, a.above order by array_length(a.above, 1) nulls first, a.code limit ${mostLooks}`)
+
+async function byOwnName(ctx: Context, typed: string, within: readonly string[], limit: number): Promise<AreaFound[]> {
+  const letters = typed.toLowerCase().replaceAll("'", '')
+  if (letters === '') return []
+  const inside = sql`and (a.above || a.code) @> ${within}::text[]`
+  return read(
+    ctx,
+    sql`
+    select ${columns} from (
+      select a.*, case
+        when ${typed} in (name, short_name) then 0
+        when starts_with(short_name, ${typed}) or starts_with(name, ${typed}) then 1
+        when pinyin = ${letters} then 2
+        when starts_with(pinyin, ${letters}) then 3
+        when starts_with(initials, ${letters}) then 4
+        when position(${typed} in name) > 0 or position(${typed} in short_name) > 0 then 5 end as rank
+      from areas.area a where true ${inside}) a
+    where a.rank is not null
+    order by a.rank, array_length(a.above, 1) nulls first, length(a.initials), a.code limit ${limit}`,
+  )
+}
+
+/** The codes, names and everyday names of one level, by code; for those who build on the areas. */
+export function listLevel(ctx: Context, level: AreaFound['level']) {
+  return ctx.query(sql<{ code: string; name: string; shortName: string; parentCode: string | null }>`
+    select code, name, short_name, parent_code from areas.area where level = ${level} order by code`)
+}
+
+/** What areas are called with their prefecture and county, as one says it; six digits mean the county. Codes outside the province are left out. */
+export async function areaNames(ctx: Context, codes: readonly string[]): Promise<Map<string, string>> {
+  const rows = await ctx.query(sql<{ asked: string; name: string }>`
+    select asked.code as asked, concat_ws(' ', (select string_agg(above.short_name, ' ' order by above.code) from areas.area above
+      where above.code = any(a.above) and above.parent_code is not null), a.short_name) as name
+    from unnest(${codes}::text[]) as asked(code) join areas.area a on a.code = rpad(asked.code, 12, '0')`)
+  return new Map(rows.map((row) => [row.asked, row.name]))
+}
+
+/** The digits with which the code of an area and the codes of all below it begin: 532530 for 532530000000. */
+export const prefixOf = (code: string): string => code.replace(/(0{10}|0{8}|0{6}|0{3})$/, '')
+
+/** SQL: the area is a county, or a city without counties (东莞), which does a county's work itself. @param alias of `areas.area` */
+export const actsAsCounty = (alias: string): RawBuilder<boolean> => sql<boolean>`(${sql.ref(`${alias}.level`)} = 'COUNTY'
+  or (${sql.ref(`${alias}.level`)} = 'PREFECTURE'
+    and exists (select from areas.area town where town.parent_code = ${sql.ref(`${alias}.code`)} and town.level = 'TOWNSHIP')))`

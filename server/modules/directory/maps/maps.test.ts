@@ -1,0 +1,140 @@
+/** Given a county with grids in a village: spots are found in them, everybody sees them, and its government lays official maps under them. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { getMap, putBase, removeBase } from '#contract/directory/maps'
+import { listEntries, putEntries, putEntry, undoEntries } from '#contract/directory/registers'
+import { agencyId } from '#modules/directory/agencies'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { sql } from '#platform'
+import { groundIn, type Spot } from '#procedures'
+import { findGrid } from '#modules/directory/registers'
+import { deskAt, fillOffices } from '../../../test/offices.ts'
+
+const [county, township, village] = ['532530000000', '532530102000', '532530102201']
+const params = { agencyId: agencyId(county) }
+const approval = '云S(2026)001号'
+let place: OpenTestHouse
+let head: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  head = (await deskAt(place, '段永平', county, undefined, 'AGENCY_HEAD')).person
+})
+afterEach(() => void vi.unstubAllGlobals())
+afterAll(() => place.close())
+
+const mapOf = (code: string) => place.stranger.call(getMap, { params: { code } })
+const gridAt = async (spot: Spot, within?: string) => (await place.inside((ctx) => findGrid(ctx, spot, within)))?.name
+const grid = (name: string, corners: string, area = village) => ({
+  params: { organisationId: agencyId(area), register: 'grids', entryId: randomUUID() },
+  body: {
+    answers: { name, worker: '刀春梅', phone: '0870-1', supervision: '12345', matters: '卫生', outline: groundIn('outline', corners) },
+  },
+})
+const triangle = '103.15,22.62 103.151,22.62 103.15,22.621'
+
+test('a spot lies in the smallest grid that holds it, to the hand’s breadth, while that is in use', async () => {
+  const small = grid('小', triangle)
+  await head.call(putEntry, grid('大', '103.14,22.61 103.14,22.63 103.16,22.63 103.16,22.61'))
+  await head.call(putEntry, small)
+  expect(await place.inside((ctx) => findGrid(ctx, [103.1501, 22.6201]))).toEqual({
+    id: small.params.entryId,
+    name: '小',
+    areaCode: village,
+    worker: '刀春梅',
+    phone: '0870-1',
+  })
+  expect(await gridAt([103.1505, 22.6205]), 'on the border').toBe('小')
+  expect(await gridAt([103.150501, 22.6205]), 'just beyond it').toBe('大')
+  for (const within of [village, township, county, '530000000000']) expect(await gridAt([103.15, 22.62], within)).toBe('小')
+  expect(await gridAt([103.15, 22.62], '532301000000')).toBeUndefined()
+  expect(await gridAt([1e-300, 0])).toBeUndefined()
+  await head.call(putEntry, { ...small, body: { ...small.body, until: '2020-01-01', version: 0 } })
+  expect(await gridAt([103.15, 22.62])).toBe('大')
+
+  const at = { organisationId: agencyId(village), register: 'grids' }
+  const sheet = { ...at, batchId: randomUUID() }
+  await head.call(putEntries, { params: sheet, body: { trial: false, asks: [], rows: [grid('大', triangle).body] } })
+  expect(await gridAt([103.14, 22.61])).toBeUndefined()
+  await head.call(undoEntries, { params: sheet })
+  expect(await gridAt([103.14, 22.61])).toBe('大')
+  expect((await head.call(listEntries, { params: at, query: { q: '103' } })).total, 'degrees are no words').toBe(0)
+})
+
+test('a grid encloses ground, and belongs to a village', async () => {
+  for (const corners of [
+    '103,22 104,23',
+    '103.1,22.1 103.2,22.2 103.3,22.3',
+    '103,22 104,23 104,22 103,23',
+    '22,103 23,103 23,104',
+    '河边',
+  ])
+    expect((await head.refusal(putEntry, grid('错', corners))).fields, corners).toMatchObject([{ path: 'body.answers.outline' }])
+  expect((await head.refusal(putEntry, grid('错', triangle, township))).detail).toContain('服务站')
+})
+
+test('everybody sees the grids and sites of an area and of those below it', async () => {
+  const id = agencyId(township)
+  const answers = { name: '镇中心', spot: [103.15, 22.62] }
+  await head.call(putEntry, { params: { organisationId: id, register: 'stations', entryId: id }, body: { answers, version: 0 } })
+  expect(await mapOf(county)).toMatchObject({ grids: [{ name: '大' }], sites: [answers], bases: [] })
+  expect(await mapOf(village)).toMatchObject({ grids: [{ name: '大' }], sites: [] })
+  expect(await mapOf('532530101000')).toMatchObject({ grids: [], sites: [] })
+})
+
+const feature = (properties: object, corners = triangle) => ({
+  properties,
+  geometry: { type: 'MultiPolygon', coordinates: [[groundIn('outline', corners)]] },
+})
+const file = (...features: unknown[]) => JSON.stringify({ features })
+
+test('official boundaries need their number; each area gets its part of them, until they are removed', async () => {
+  const source = file(feature({ name: '金平\0县', adcode: 532_530 }), feature({ XZQMC: '金水河村', XZQDM: village }))
+  const body = { kind: 'BOUNDARIES' as const, source, approval }
+  await head.call(putBase, { params, body })
+  expect((await head.refusal(putBase, { params, body: { ...body, approval: '无' } })).fields).toMatchObject([{ path: 'body.approval' }])
+  const wrongCorners = ['500000,2500000 1,1 2,2', '1,1 2,1 2,2', `${triangle} `.repeat(17_000)]
+  for (const wrong of ['', 'null', file(null, 1, { geometry: null }), ...wrongCorners.map((corners) => file(feature({}, corners)))])
+    expect((await head.refusal(putBase, { params, body: { ...body, source: wrong } })).fields).toMatchObject([{ path: 'body.source' }])
+  expect((await head.refusal(putBase, { params: { agencyId: agencyId(county, 'HEALTH') }, body })).code).toBe('KIND_NOT_APPLICABLE')
+  expect(await mapOf(village)).toMatchObject({ boundaries: [{ name: '金水河村', own: true }], bases: [{ areaCode: county, approval }] })
+  expect((await mapOf('532530101000')).boundaries).toMatchObject([{ name: '金平县', own: false }])
+  await head.call(removeBase, { params, query: { kind: 'BOUNDARIES' } })
+  expect(await mapOf(village)).toMatchObject({ boundaries: [], bases: [] })
+})
+
+test('tiles come from 天地图 alone, as small pictures of the province, and the key stays sealed', async () => {
+  const key = 'canary'.repeat(5)
+  const from = (host: string) => ({ params, body: { kind: 'TILES' as const, approval, source: `http://${host}/vec_w/wmts?tk=${key}` } })
+  for (const host of [
+    '127.0.0.1',
+    't0.tianditu.gov.cn.example',
+    't0.tianditu.gov.cn@example',
+    'eviltianditu.gov.cn',
+    't0.tianditu.gov.cn:22',
+  ])
+    expect((await head.refusal(putBase, from(host))).fields, host).toMatchObject([{ path: 'body.source' }])
+  await head.call(putBase, from('t0.tianditu.gov.cn'))
+  const stored = await place.inside((ctx) =>
+    ctx.query(sql`select encode(address_sealed, 'escape') from maps.base union all select e::text from platform.event e`),
+  )
+  expect(JSON.stringify([stored, await mapOf(village)])).not.toContain(key)
+
+  const png = Buffer.from('89504e470d0a1a0a', 'hex')
+  const outside = vi.fn<typeof fetch>().mockRejectedValue(new Error(key)).mockResolvedValueOnce(new Response(png))
+  vi.stubGlobal('fetch', outside)
+  const tile = (x: number) => place.house.app.inject(`/api/maps/${county}/tile?layer=names&z=10&y=445&x=${x}`)
+  for (const answer of [await tile(805), await tile(805)]) expect(answer.rawPayload).toEqual(png)
+  expect((await tile(1)).statusCode).toBe(404)
+  expect(outside.mock.calls).toMatchObject([
+    [expect.stringMatching(/^https:\/\/t0.tianditu.gov.cn\/cva_w\/.*TILEROW=445&TILECOL=805$/), { redirect: 'error' }],
+  ])
+  outside.mockResolvedValueOnce(new Response(`<p>${key}`)).mockResolvedValueOnce(new Response(Buffer.concat([png], 300_000)))
+  for (const what of ['no picture', 'too large', 'away']) {
+    const { statusCode, body } = await tile(806)
+    expect([statusCode, body.includes(key)], what).toEqual([404, false])
+  }
+  await head.call(removeBase, { params, query: { kind: 'TILES' } })
+  expect((await tile(805)).statusCode).toBe(404)
+})

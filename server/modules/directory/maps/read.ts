@@ -1,0 +1,38 @@
+import type * as contract from '#contract/directory/maps'
+import type { ReturnsOf } from '#contract/operation'
+import { prefixOf } from '#modules/directory/areas'
+import { type Context, sql } from '#platform'
+import { listDrawn } from '#modules/directory/registers'
+
+type Drawn = ReturnsOf<typeof contract.getMap>
+
+/** What is drawn of an area. Of each kind of base map the nearest holds: its own, else that of an area above. @throws DomainError NOT_FOUND */
+export async function getMap(ctx: Context, code: string): Promise<Drawn> {
+  const { above } = await ctx.get(sql<{ above: string[] }>`select above from areas.area where code = ${code}`)
+  const [entries, bases] = await Promise.all([
+    listDrawn(ctx, code),
+    ctx.query(sql<Drawn['bases'][number]>`
+      select distinct on (kind) kind, area_code, approval from maps.base where area_code = any(${[...above, code]}::text[]) order by kind, area_code desc`),
+  ])
+  const from = bases.find(({ kind }) => kind === 'BOUNDARIES')?.areaCode
+  return {
+    grids: entries.flatMap(({ id, name, outline }) => (outline === null ? [] : { id, name, outline })),
+    sites: entries.flatMap(({ id, name, spot }) => (spot === null ? [] : { id, name, spot })),
+    boundaries: from === undefined ? [] : await listBoundaries(ctx, from, code, above),
+    bases,
+  }
+}
+
+/** A village's phone is spared the rest of the county, where the file says which polygon is whose. @param from the area whose file it is */
+async function listBoundaries(ctx: Context, from: string, code: string, above: string[]): Promise<Drawn['boundaries']> {
+  const own = sql`(area_code = ${code} or starts_with(coalesce(code, ''), ${prefixOf(code)}))`
+  return ctx.query(sql<Drawn['boundaries'][number]>`
+    select name, rings, ${own} as own from maps.boundary where area_code = ${from} and (${own}
+      or ((code is null or code = any(${above}::text[])) and not exists (select from maps.boundary where area_code = ${from} and ${own})))
+    order by place`)
+}
+
+/** The sealed address of the tiles that were given for this very area. @throws DomainError NOT_FOUND */
+export const getAddress = async (ctx: Context, code: string): Promise<Buffer> =>
+  (await ctx.get(sql<{ sealed: Buffer }>`select address_sealed as sealed from maps.base where area_code = ${code} and kind = 'TILES'`))
+    .sealed

@@ -1,0 +1,89 @@
+/** Tiles of 天地图, fetched by the server: no browser asks another address or sees the key. */
+import { type getTile, province } from '#contract/directory/maps'
+import type { QueryOf } from '#contract/operation'
+import { DomainError, outsideTransactions, wrong } from '#platform'
+
+type Asked = QueryOf<typeof getTile>
+interface Tile {
+  bytes: Buffer
+  mediaType: string
+}
+
+const mostBytes = 256 * 1024
+const mostKeptBytes = 32 * 1024 * 1024
+const patienceMilliseconds = 5000
+
+/** Keeps host, layer and key of an address and nothing else, always with https. @throws DomainError INVALID */
+export function addressIn(text: string): string {
+  const url = URL.parse(text.trim())
+  const key = url?.searchParams.get('tk') ?? ''
+  if (
+    url !== null &&
+    /^[a-z\d-]{1,63}\.tianditu\.gov\.cn$/.test(url.host) &&
+    /^\/(vec|img)_w\/wmts$/.test(url.pathname) &&
+    /^\w{16,64}$/.test(key)
+  )
+    return `https://${url.host}${url.pathname}?tk=${key}`
+  const example = 'https://t0.tianditu.gov.cn/vec_w/wmts?tk=…'
+  throw wrong(
+    'INVALID',
+    'body.source',
+    `请填天地图 vec_w 或 img_w 的地址，带上密钥，如 ${example}`,
+    `Give the address of Tianditu’s vec_w or img_w with its key, such as ${example}`,
+  )
+}
+
+/** Source: OGC WMTS 1.0, GetTile. The names of places are a layer of their own. */
+function addressOf(address: string, { layer, z, x, y }: Asked): string {
+  const { origin, pathname, search } = new URL(address)
+  const name = (pathname.startsWith('/vec') ? { ground: 'vec', names: 'cva' } : { ground: 'img', names: 'cia' })[layer]
+  return `${origin}/${name}_w/wmts${search}&SERVICE=WMTS&REQUEST=GetTile&VERSION=1.0.0&LAYER=${name}&STYLE=default&TILEMATRIXSET=w&FORMAT=tiles&TILEMATRIX=${z}&TILEROW=${y}&TILECOL=${x}`
+}
+
+/** The key is not lent for maps of elsewhere. */
+function touchesProvince({ z, x, y }: Asked): boolean {
+  const eastAt = (column: number) => (column / 2 ** z) * 360 - 180
+  const northAt = (row: number) => (Math.atan(Math.sinh(Math.PI * (1 - (2 * row) / 2 ** z))) * 180) / Math.PI
+  return eastAt(x) < province.east && eastAt(x + 1) > province.west && northAt(y) > province.south && northAt(y + 1) < province.north
+}
+
+/** Undefined for whatever is not a small picture. */
+async function download(address: string): Promise<Tile | undefined> {
+  const answer = await fetch(address, { redirect: 'error', signal: AbortSignal.timeout(patienceMilliseconds) })
+  let bytes = Buffer.alloc(0)
+  for await (const part of answer.body ?? []) {
+    bytes = Buffer.concat([bytes, part])
+    if (bytes.length > mostBytes) return undefined
+  }
+  const mediaType = { '89504e': 'image/png', ffd8ff: 'image/jpeg' }[bytes.toString('hex', 0, 3)]
+  return answer.ok && mediaType !== undefined ? { bytes, mediaType } : undefined
+}
+
+const notGiven = {
+  zh: '天地图没有给出底图。请管理员检查密钥、配额和服务器的网络。',
+  en: 'Tianditu gave no tile. The administrator should check the key, its quota and the network of the server.',
+}
+
+/** Keeps the latest tiles in memory, since a key has a daily quota. */
+export class Tiles {
+  readonly #kept = new Map<string, Tile>()
+  #bytes = 0
+
+  /** @throws DomainError NOT_FOUND, never with its cause, which may hold the key */
+  async get(base: string, asked: Asked): Promise<Tile> {
+    outsideTransactions('a tile of a map')
+    if (!touchesProvince(asked)) throw new DomainError('NOT_FOUND')
+    const address = addressOf(base, asked)
+    const tile = this.#kept.get(address) ?? (await download(address).catch(() => undefined))
+    if (tile === undefined) throw new DomainError('NOT_FOUND', { sentence: notGiven })
+    if (this.#kept.has(address)) return tile
+    // An empty tile is tiny, but holds on to a whole block of Node's memory.
+    this.#bytes += Math.max(tile.bytes.length, Buffer.poolSize)
+    if (this.#bytes > mostKeptBytes) {
+      this.#kept.clear()
+      this.#bytes = 0
+    }
+    this.#kept.set(address, tile)
+    return tile
+  }
+}

@@ -1,0 +1,94 @@
+/** The record of somebody who wants to join: made from the application, given up when they leave, and joined with their account when they are admitted. */
+import { randomUUID } from 'node:crypto'
+import { MemberInput } from '#contract/directory/members'
+import { type Context, DomainError, type Node, type Services, sql } from '#platform'
+import { dayOf } from '#rules'
+import { belongs } from './affiliation.ts'
+import { checkedIdentity, sealPersonal } from './personal.ts'
+import { mustBeFreeToGo } from './transfer.ts'
+import { countHit, write } from './write.ts'
+
+interface Applicant {
+  name: string
+  identityNumber: string
+  /** Empty where they have none. */
+  phone: string
+  bornOn: string
+  ethnicity: string
+  education: string
+  work: string
+  /** The day of the application. */
+  branchSince: string
+}
+
+/**
+ * Whoever applies again gets a new record, so that the old one still tells the rosters of its time; their account goes along if they give its number.
+ * @returns with the day on which a former membership ended @throws DomainError IDENTITY_NUMBER_TAKEN
+ */
+export async function enterApplicant(ctx: Context, services: Services, branch: Node, applicant: Applicant) {
+  const memberId = randomUUID()
+  const input = MemberInput.parse({
+    ...applicant,
+    work: applicant.work.slice(0, 80),
+    // Source: GB 11643-1999, the last digit of the serial number.
+    gender: Number(applicant.identityNumber[16]) % 2 === 1 ? '1' : '2',
+    phone: applicant.phone === '' ? null : applicant.phone,
+    sharesPhone: true,
+    stage: 'APPLICANT',
+    membership: 'NONE',
+    joinedOn: null,
+    fullMemberOn: null,
+    address: '',
+    contact: 'IN_CONTACT',
+    mobility: 'RESIDENT',
+  })
+  const { secrets } = services
+  const other = sealPersonal(secrets, randomUUID(), null)
+  const former = await ctx.find(sql<{ id: string; county: string; organisationId: string; path: string; endedOn: string | null }>`
+    select id, county, organisation_id, path, ended_on from members.give_up_number(
+      ${secrets.lookups('identity', checkedIdentity(input.identityNumber))}::bytea[], ${input.name}, ${other.identitySealed}, ${other.identityHash})`)
+  await write(ctx, services, branch, memberId, input)
+  if (former !== undefined) {
+    await countHit(ctx, secrets, former.county, former.id)
+    // While they may appeal, record and account stay as they are; why is not told.
+    await mustBeFreeToGo(ctx, { ...former, id: former.organisationId, name: '' }, former.id).catch((error: unknown) => {
+      throw error instanceof DomainError ? new DomainError('IDENTITY_NUMBER_TAKEN') : error
+    })
+    await ctx.query(sql`update platform.account set subject_id = ${memberId}
+      where subject_id = ${former.id} and phone_hash = any(${secrets.lookups('phone', applicant.phone)}::bytea[])`)
+    ctx.audit({ operation: 'members.putMember', county: former.county, subjectId: former.id, rows: 1 })
+    ctx.after(() => services.forget())
+  }
+  return { memberId, formerUntil: former?.endedOn ?? null }
+}
+
+/** The day on which they left this stage was written down wrongly; a year that is not locked counts them by the right one. */
+export const correctStageEnd = (ctx: Context, county: string, memberId: string, stage: string, until: string): Promise<unknown> =>
+  ctx.query(sql`
+    update members.member set earlier_stages = (
+      select coalesce(jsonb_agg(case when was ->> 'stage' = ${stage} then was || jsonb_build_object('until', ${until}::text) else was end order by n), '[]')
+      from jsonb_array_elements(earlier_stages) with ordinality s(was, n))
+    where county = ${county} and id = ${memberId}`)
+
+/** Whoever leaves before becoming a member leaves the file, and their numbers with them: they may apply again, in any branch. */
+export async function releaseApplicant(ctx: Context, { secrets }: Services, county: string, memberId: string): Promise<void> {
+  const { identitySealed, identityHash } = sealPersonal(secrets, memberId, null)
+  const file = await ctx.find(sql<{ nodeId: string; path: string }>`
+    update members.member set membership = 'TERMINATED', identity_sealed = ${identitySealed}, identity_hash = ${identityHash},
+      phone_sealed = null, phone_hash = null, phone_masked = '', content_hash = ''::bytea, version = version + 1
+    where county = ${county} and id = ${memberId} and stage in ('APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET') returning organisation_id as "nodeId", path`)
+  if (file === undefined) return
+  await belongs(ctx, county, memberId, null, dayOf(ctx.now))
+  ctx.emit({ type: 'members.member.changed', county, ...file, subjectId: memberId })
+}
+
+/**
+ * An applicant signs in as a resident. Once admitted that account is theirs as a member, if number and name are those on record. One that ever held a post
+ * is left alone: whoever writes the record would choose whose it becomes.
+ */
+export const linkAccount = (ctx: Context, county: string, memberId: string): Promise<unknown> =>
+  ctx.query(sql`
+    update platform.account a set subject_id = m.id from members.member m
+    where m.county = ${county} and m.id = ${memberId} and a.phone_hash = m.phone_hash and a.name = m.name and a.subject_id is null and a.closed_at is null
+      and not exists (select from platform.post p where p.account_id = a.id)
+      and not exists (select from platform.account o where o.subject_id = m.id and o.closed_at is null)`)

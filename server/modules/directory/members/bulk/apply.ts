@@ -1,0 +1,139 @@
+/** Carries out the plans of a roster import, set-based, with the affiliations, ledger rows, tallies, events and audit rows of `write`. */
+import { spellPerson } from '#modules/directory/areas'
+import { type Context, hashOf, insert, relation, type Secrets, type Services, sql } from '#platform'
+import { dayOf, maskPhone } from '#rules'
+import type { MonthOnly } from '../monthOnly.ts'
+import { sealPersonal } from '../personal.ts'
+import { isInFile, isMember } from '../standing.ts'
+import { recountBranches } from '../tallies.ts'
+import type { PlainFields, Plan } from './plan.ts'
+import type { StoredMember } from './stored.ts'
+
+/** The part of a record that an import may change. */
+export type Snapshot = PlainFields & Pick<StoredMember, 'monthOnly' | 'phoneBy' | 'contentHash'>
+
+export interface MemberUndo {
+  id: string
+  /** Absent for a member whom the import added. */
+  before?: Snapshot & { hadAccount: boolean }
+}
+
+type Place = Pick<StoredMember, 'id' | 'county' | 'organisationId' | 'path'>
+
+/** Stored as `content_hash`. Every other change of a record replaces it, so it tells undo that the record is as the import left it. */
+export const stampOf = (importId: string, memberId: string): string => hashOf([importId, memberId]).toString('hex')
+
+export function record(ctx: Context, type: string, operation: string, { id, county, organisationId, path }: Place): void {
+  ctx.emit({ type: `members.member.${type}`, county, nodeId: organisationId, path, subjectId: id })
+  ctx.audit({ operation, county, subjectId: id, rows: 1 })
+}
+
+/**
+ * Imported members are an opening balance: they belong to their branch since the last day of last year, so that this year's statistics
+ * begin with them. Nobody belongs before joining, and a day that the roster states is kept.
+ */
+async function addMembers(ctx: Context, secrets: Secrets, importId: string, plans: readonly Extract<Plan, { outcome: 'added' }>[]) {
+  if (plans.length === 0) return
+  const opening = `${Number(dayOf(ctx.now).slice(0, 4)) - 1}-12-31`
+  const rows = plans.map(({ id, branch, fields, monthOnly }) => {
+    const { identityNumber, phone, branchSince, ...columns } = fields
+    const joinedOn = fields.joinedOn ?? opening
+    const since = branchSince ?? (joinedOn > opening ? joinedOn : opening)
+    const place = { id, county: branch.county, organisationId: branch.id, path: branch.path }
+    const isJoinMonth = branchSince === null && since === monthOnly.joinedOn
+    const member = {
+      ...place,
+      ...columns,
+      ...spellPerson(fields.name),
+      ...sealPersonal(secrets, identityNumber, phone),
+      monthOnly: { ...monthOnly, ...(isJoinMonth && { branchSince: since }) } satisfies MonthOnly,
+      contentHash: Buffer.from(stampOf(importId, id), 'hex'),
+    }
+    const key = { county: branch.county, memberId: id, organisationId: branch.id }
+    return {
+      member,
+      stay: { ...key, validFrom: since, said: since !== opening },
+      entry: { ...key, onDay: since > joinedOn ? since : joinedOn },
+    }
+  })
+  await ctx.query(
+    insert(
+      'members.member',
+      rows.map(({ member }) => member),
+    ),
+  )
+  // A branch's file begins with its first affiliation that is not `said` (members.roster). An older one must not move that day.
+  await ctx.query(sql`
+    insert into members.affiliation (county, member_id, organisation_id, valid_from, said)
+    select n.county, n.member_id, n.organisation_id, n.valid_from, n.said or coalesce((
+      select min(a.valid_from) from members.affiliation a where a.county = n.county and a.organisation_id = n.organisation_id and not a.said) > n.valid_from, false)
+    from ${relation(
+      'members.affiliation',
+      rows.filter(({ member }) => isInFile(member)).map(({ stay }) => stay),
+    )} n`)
+  const entries = rows.filter(({ member }) => isMember(member)).map(({ entry }) => ({ ...entry, kind: 'REGISTERED', gain: 1 }))
+  await ctx.query(insert('members.change', entries))
+  await recountBranches(
+    ctx,
+    rows.map(({ member }) => member),
+  )
+  for (const { member } of rows) record(ctx, 'registered', 'members.putMember', member)
+}
+
+/** Writes the plain fields of stored members. No tally counts them. */
+export async function updateMembers(ctx: Context, secrets: Secrets, members: readonly (Place & Snapshot)[]): Promise<void> {
+  if (members.length === 0) return
+  const rows = members.map(({ phone, contentHash, ...member }) => ({
+    ...member,
+    ...spellPerson(member.name),
+    phoneSealed: phone === null ? null : secrets.seal(phone),
+    phoneHash: phone === null ? null : secrets.lookup('phone', phone),
+    phoneMasked: maskPhone(phone),
+    contentHash: Buffer.from(contentHash, 'hex'),
+  }))
+  await ctx.query(sql`
+    update members.member m set name = n.name, pinyin = n.pinyin, initials = n.initials, gender = n.gender, ethnicity = n.ethnicity,
+      born_on = n.born_on, education = n.education, work = n.work, landline = n.landline, address = n.address, month_only = n.month_only,
+      phone_sealed = n.phone_sealed, phone_hash = n.phone_hash, phone_masked = n.phone_masked, phone_by = n.phone_by,
+      content_hash = n.content_hash, version = m.version + 1
+    from ${relation('members.member', rows)} n
+    where m.id = any(${members.map(({ id }) => id)}::uuid[]) and m.id = n.id and m.county = n.county`)
+  for (const member of members) record(ctx, 'changed', 'members.putMember', member)
+}
+
+function snapshotOf(stored: StoredMember): Snapshot {
+  const { name, gender, ethnicity, bornOn, education, work, phone, landline, address, monthOnly, phoneBy, contentHash } = stored
+  return { name, gender, ethnicity, bornOn, education, work, phone, landline, address, monthOnly, phoneBy, contentHash }
+}
+
+/**
+ * @param plans from `planImport` with `forUpdate`, in the same transaction
+ * @returns per plan what `undoImport` needs, or undefined where nothing was written
+ */
+export async function applyImport(
+  ctx: Context,
+  { secrets }: Services,
+  importId: string,
+  plans: readonly Plan[],
+): Promise<(MemberUndo | undefined)[]> {
+  await addMembers(
+    ctx,
+    secrets,
+    importId,
+    plans.filter((plan) => plan.outcome === 'added'),
+  )
+  const changed = plans.flatMap((plan) => {
+    if (plan.outcome !== 'changed') return []
+    const { stored, changes, monthOnly } = plan
+    const { id, county, organisationId, path } = stored
+    const phoneBy = 'phone' in changes && !stored.hasAccount ? ctx.account.id : stored.phoneBy
+    return { id, county, organisationId, path, ...snapshotOf(stored), ...changes, monthOnly, phoneBy, contentHash: stampOf(importId, id) }
+  })
+  await updateMembers(ctx, secrets, changed)
+  return plans.map((plan) => {
+    if (plan.outcome === 'added') return { id: plan.id }
+    return plan.outcome === 'changed'
+      ? { id: plan.stored.id, before: { ...snapshotOf(plan.stored), hadAccount: plan.stored.hasAccount } }
+      : undefined
+  })
+}

@@ -1,0 +1,271 @@
+/** What each row of a roster does to the members: the rules of `write`, and what a sheet may change. Writes no member. */
+import { randomUUID } from 'node:crypto'
+import type { RowProblem } from '#contract/administration/imports'
+import { type MemberDate, memberDates, MemberInput, standingItems } from '#contract/directory/members'
+import { plainItems } from '#contract/membership/national'
+import { seatsOf, superiorsOf } from '#modules/directory/organisations'
+import { type Context, DomainError, inLanguage, type Node, type Sentence, type Services } from '#platform'
+import { checkIdentityNumber, dayOf, maskIdentity, maskPhone } from '#rules'
+import { checkDates } from '../dates.ts'
+import { plain } from '../list.ts'
+import { listMonthOnly, type MonthOnly, toMonthOnly } from '../monthOnly.ts'
+import { holdsMembers, holdsNone } from '../write.ts'
+import { findRegisteredElsewhere, listCandidates, listUsedPhones, type MemberFields, type StoredMember } from './stored.ts'
+
+/** What a row says. A date is YYYY-MM-DD or YYYY-MM; an absent, null or empty value says nothing. Numbers may be masked as in an export. */
+export type RosterValues = Pick<MemberFields, 'name' | 'identityNumber'> & {
+  [Field in Exclude<keyof MemberFields, 'groupId'>]?: MemberFields[Field] | null | undefined
+}
+
+export interface RosterEntry {
+  values: RosterValues
+  /** The branch that the row names; otherwise why there is none, which matters only for a new member; null when it names none. */
+  branch: Node | RowProblem | null
+  /** Values for a new member where the row says nothing. */
+  defaults?: Partial<RosterValues>
+}
+
+export type PlainFields = Pick<MemberFields, (typeof plainItems)[number]>
+
+export type Plan = { problems: RowProblem[] } & (
+  | { outcome: 'failed' }
+  | { outcome: 'added'; id: string; branch: Node; fields: MemberFields; monthOnly: MonthOnly }
+  | { outcome: 'changed' | 'unchanged'; stored: StoredMember; changes: Partial<PlainFields>; monthOnly: MonthOnly }
+)
+
+const error = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'error', field, message: { zh, en } })
+const warning = (field: string | null, zh: string, en: string): RowProblem => ({ ...error(field, zh, en), severity: 'warning' })
+const failed = (...problems: RowProblem[]): Plan => ({ outcome: 'failed', problems })
+const fieldError = (field: string, message: Sentence | string) => error(field, inLanguage(message, 'zh'), inLanguage(message, 'en'))
+
+const isMonth = (date: string | null | undefined): boolean => date?.length === 7
+const firstDay = (date: string): string => (isMonth(date) ? `${date}-01` : date)
+const isDate = (field: string): field is MemberDate => (memberDates as readonly string[]).includes(field)
+const stated = (values: Partial<RosterValues>) =>
+  Object.entries(values).filter((entry): entry is [keyof RosterValues, string] => typeof entry[1] === 'string' && entry[1] !== '')
+
+function findDateErrors(fields: Parameters<typeof checkDates>[0], today: string): RowProblem[] {
+  try {
+    checkDates(fields, today)
+    return []
+  } catch (thrown) {
+    if (!(thrown instanceof DomainError)) throw thrown
+    return thrown.fields.map(({ path, message }) => fieldError(path.replace('body.', ''), message))
+  }
+}
+
+const blank = {
+  joinedOn: null,
+  fullMemberOn: null,
+  phone: null,
+  work: '',
+  address: '',
+  membership: 'NORMAL',
+  contact: 'IN_CONTACT',
+  mobility: 'RESIDENT',
+}
+
+function planAddition({ values, branch, defaults = {} }: RosterEntry, today: string): Plan {
+  if (values.identityNumber.includes('*'))
+    return failed(error('identityNumber', '身份证号不完整，请填写完整的18位。', 'The identity number is masked; enter all 18 characters.'))
+  const verdict = checkIdentityNumber(values.identityNumber)
+  if (!verdict.ok) return failed(error('identityNumber', verdict.reason.zh, verdict.reason.en))
+  if (branch === null) return failed(error('branch', '请填写所在党支部。', 'Enter the member’s branch.'))
+  if ('severity' in branch) return failed(branch)
+  if (!holdsMembers(branch.kind)) return failed({ severity: 'error', field: 'branch', message: holdsNone(branch.name).sentence })
+  const given = [...new Map([...stated(defaults), ...stated(values)])]
+  const parsed = MemberInput.safeParse({
+    ...blank,
+    ...Object.fromEntries(given.map(([field, value]) => [field, isDate(field) ? firstDay(value) : value])),
+  })
+  if (!parsed.success) {
+    const fields = [...new Set(parsed.error.issues.map(({ path }) => String(path[0])))]
+    return failed(
+      ...fields.map((field) =>
+        error(field, '新增党员的此项未填写、过长或格式不正确，请核对。', 'For a new member this is missing, too long or malformed.'),
+      ),
+    )
+  }
+  const fields = parsed.data
+  if (fields.stage !== 'FULL' && fields.stage !== 'PROBATIONARY')
+    return failed(error('stage', '人员类别请填写“正式党员”或“预备党员”。', 'The stage must be full or probationary member.'))
+  const dateErrors = findDateErrors(fields, today)
+  if (dateErrors.length > 0) return failed(...dateErrors)
+  const months = given.flatMap(([field, value]) => (isDate(field) && isMonth(value) ? field : []))
+  return { outcome: 'added', id: randomUUID(), branch, fields, monthOnly: toMonthOnly(fields, months), problems: [] }
+}
+
+const comparable = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
+
+/** A month agrees with every day in it, so a roster that knows less does not erase the day. */
+function differs(stored: StoredMember, field: Exclude<keyof RosterValues, 'branchSince'>, value: string): boolean {
+  const current = stored[field] ?? ''
+  if (isDate(field))
+    return isMonth(value) ? !current.startsWith(value) : current !== value || (field === 'bornOn' && stored.monthOnly.bornOn === value)
+  if (field === 'phone') return value !== current && value !== maskPhone(current)
+  return field === 'name' ? plain(value) !== plain(current) : comparable(value) !== comparable(current)
+}
+
+const needsPaper = (field: string) =>
+  warning(
+    field,
+    '与已登记的信息不同，此项不能通过导入修改，请在党员信息中办理。',
+    'This differs from the record and is not changed by an import. Change it in the member’s record.',
+  )
+const needsSuperior = (field: string) =>
+  warning(
+    field,
+    '此人已开通账号或担任班子职务，此项须经上级同意才能修改，本次未修改。请在党员信息中办理。',
+    'This member has an account or a seat, so the change needs the superior’s agreement and was not made. Make it in the member’s record.',
+  )
+
+function planChange({ values, branch }: RosterEntry, stored: StoredMember, isSeated: boolean, today: string): Plan {
+  const differing = new Map(
+    stated(values).filter(([field, value]) => field !== 'identityNumber' && field !== 'branchSince' && differs(stored, field, value)),
+  )
+  if (differing.has('name') && differing.has('bornOn'))
+    return failed(
+      error(
+        'identityNumber',
+        `该身份证号属于${stored.name}，姓名和出生日期都不一致。请检查是否串行；确需修改的，请在党员信息中办理。`,
+        `This number is that of ${stored.name}; neither name nor birthday fits. Check whether a column has slipped.`,
+      ),
+    )
+  const problems = [...standingItems, 'flowDestination' as const].filter((field) => differing.has(field)).map(needsPaper)
+  if (branch !== null && ('severity' in branch || branch.id !== stored.organisationId))
+    problems.push(
+      warning(
+        'branch',
+        '与已登记的党支部不同，导入不改变组织关系。如需调整，请办理组织关系转接。',
+        'The member is registered in another branch. An import moves nobody; use a transfer.',
+      ),
+    )
+  // Name and number decide who signs in as a member with a seat, and the number who owns an account.
+  const opensSeat = isSeated && !stored.hasAccount
+  const isProtected = (field: string) => (field === 'name' && opensSeat) || (field === 'phone' && (opensSeat || stored.signsInWithPhone))
+  const changes: Record<string, string> = {}
+  for (const field of plainItems) {
+    const value = differing.get(field)
+    if (value === undefined) continue
+    if (field === 'phone' && value.includes('*'))
+      problems.push(warning(field, '手机号不完整，本次未修改。', 'The mobile number is masked and was not changed.'))
+    else if (isProtected(field)) problems.push(needsSuperior(field))
+    else if (MemberInput.shape[field].safeParse(field === 'bornOn' ? firstDay(value) : value).success)
+      changes[field] = field === 'bornOn' ? firstDay(value) : value
+    else return failed(error(field, '此项过长或格式不正确，请核对。', 'This is too long or malformed.'))
+  }
+  const after = { ...stored, ...changes }
+  const dateErrors = 'bornOn' in changes ? findDateErrors(after, today) : []
+  if (dateErrors.length > 0) return failed(...dateErrors)
+  const { bornOn: _bornOn, ...otherMonths } = stored.monthOnly
+  const isBornMonth = 'bornOn' in changes ? isMonth(values.bornOn) : listMonthOnly(stored, stored.monthOnly).includes('bornOn')
+  const monthOnly = { ...otherMonths, ...toMonthOnly(after, isBornMonth ? ['bornOn'] : []) }
+  return { outcome: Object.keys(changes).length > 0 ? 'changed' : 'unchanged', stored, changes, monthOnly, problems }
+}
+
+/** The member whom a masked number and a name mean. Namesakes may share a mask: the birthday tells them apart, or else the day of joining. */
+function findByMask(namesakes: readonly StoredMember[], values: RosterValues): StoredMember | undefined {
+  const masked = namesakes.filter(({ identityNumber }) => maskIdentity(identityNumber) === values.identityNumber)
+  const dates = (['bornOn', 'joinedOn'] as const).filter((field) => values[field])
+  const tries =
+    dates.length === 0 ? [masked] : dates.map((field) => masked.filter((member) => member[field]?.startsWith(values[field] ?? '')))
+  return tries.find(({ length }) => length === 1)?.[0]
+}
+
+/** Ids of those who have a seat in their branch or above it. */
+async function listSeated(ctx: Context, members: readonly StoredMember[]): Promise<Set<string>> {
+  if (members.length === 0) return new Set()
+  const superiors = await superiorsOf(ctx, [...new Set(members.map(({ path }) => path))])
+  const ids = new Set([...members.map(({ organisationId }) => organisationId), ...[...superiors.values()].map(({ id }) => id)])
+  return new Set((await seatsOf(ctx, [...ids])).map(({ memberId }) => memberId))
+}
+
+/**
+ * @param node the import reaches the members at and below it
+ * @param forUpdate lock what the plans rest on, because they are about to be carried out */
+export async function planImport(
+  ctx: Context,
+  { secrets }: Services,
+  node: Node,
+  entries: readonly RosterEntry[],
+  forUpdate: boolean,
+): Promise<Plan[]> {
+  const today = dayOf(ctx.now)
+  const birthdayOf = ({ values, defaults }: RosterEntry) => firstDay(values.bornOn ?? defaults?.bornOn ?? '') || null
+  const candidates = await listCandidates(
+    ctx,
+    secrets,
+    entries.map((entry) => ({ ...entry.values, bornOn: birthdayOf(entry) })),
+    forUpdate,
+  )
+  const byNumber = new Map(candidates.map((member) => [member.identityNumber, member]))
+  const byName = Map.groupBy(candidates, ({ name }) => plain(name))
+  const rows = entries.map((entry) => {
+    const namesakes = byName.get(plain(entry.values.name)) ?? []
+    return { entry, namesakes, stored: byNumber.get(entry.values.identityNumber) ?? findByMask(namesakes, entry.values) }
+  })
+  const seated = await listSeated(
+    ctx,
+    rows.flatMap(({ stored }) => stored ?? []),
+  )
+  const unknown = rows.filter(({ stored }) => stored === undefined).map(({ entry }) => entry.values.identityNumber)
+  const elsewhere = await findRegisteredElsewhere(ctx, secrets, unknown)
+  const phones = await listUsedPhones(
+    ctx,
+    secrets,
+    rows.flatMap(({ entry, stored }) => (stored ? [] : (entry.values.phone ?? []))),
+  )
+  const seen = new Set<string>()
+
+  return rows.map(({ entry, namesakes, stored }) => {
+    const number = stored?.identityNumber ?? entry.values.identityNumber
+    if (seen.has(number)) return failed(error('identityNumber', '与前面的一行是同一个人。', 'The same person as in an earlier row.'))
+    if (!number.includes('*')) seen.add(number)
+    if (stored !== undefined && !stored.path.startsWith(node.path))
+      return failed(
+        error(
+          'identityNumber',
+          `该身份证号已在${node.name}以外的党支部登记。请核对号码，或办理组织关系转接。`,
+          `This identity number is registered in a branch outside ${node.name}. Check it, or use a transfer.`,
+        ),
+      )
+    if (stored !== undefined) return planChange(entry, stored, seated.has(stored.id), today)
+    if (elsewhere === undefined)
+      return failed(
+        error(
+          'identityNumber',
+          '今天遇到的已在别处登记的身份证号过多，暂不能新增党员。请核对名册，明天再导入。',
+          'Too many of today’s identity numbers are registered elsewhere. Check the roster and import again tomorrow.',
+        ),
+      )
+    if (elsewhere.has(number))
+      return failed(
+        error(
+          'identityNumber',
+          '该身份证号已在其他党组织登记。请核对号码，或联系上级党组织办理组织关系转接。',
+          'This identity number is registered in another organisation. Check it, or ask the superior for a transfer.',
+        ),
+      )
+    const plan = planAddition(entry, today)
+    if (plan.outcome === 'added' && namesakes.some(({ bornOn }) => bornOn === plan.fields.bornOn))
+      plan.problems.push(
+        warning(
+          'name',
+          '已有同名同生日但身份证号不同的党员，将按两人登记。如为同一人，请先核对号码。',
+          'A member has the same name and birthday and another number, so these are two people. If they are one, check the number first.',
+        ),
+      )
+    if (plan.outcome === 'added' && plan.fields.phone !== null) {
+      if (phones.has(plan.fields.phone))
+        plan.problems.push(
+          warning(
+            'phone',
+            '与另一名党员的手机号相同，只有一人能用它开通账号。',
+            'Another member has this mobile number; only one of them can open an account with it.',
+          ),
+        )
+      phones.add(plan.fields.phone)
+    }
+    return plan
+  })
+}

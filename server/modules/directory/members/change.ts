@@ -1,0 +1,204 @@
+/** 党员变动: what a decision does to the record of a member, and the ledger from which a year's statistics are explained. */
+import type { memberChanges } from '#contract/directory/members'
+import { findNode } from '#modules/directory/organisations'
+import { cannot, type Context, DomainError, type Node, type Services, sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { belongs, isHereSince } from './affiliation.ts'
+import { checkDates } from './dates.ts'
+import { type Change, noteChange, noteStage } from './ledger.ts'
+import { readStanding, type StandingNow as OnFile } from './currentStatus.ts'
+import { findPerson, isInFile, isMember, type Person, refuseOffices, settlePosts } from './standing.ts'
+import { recount } from './tallies.ts'
+
+type Kind = (typeof memberChanges)[number]
+
+const wantsToJoin = (m: OnFile) => isInFile(m) && !isMember(m)
+const isOnProbation = (m: OnFile) => isMember(m) && m.stage === 'PROBATIONARY'
+const isSuspended = (m: OnFile) => m.membership === 'SUSPENDED' && m.stage !== 'FORMER'
+const hasMembership = (m: OnFile) => isMember(m) || isSuspended(m)
+const ends = (): Partial<OnFile> => ({ stage: 'FORMER', membership: 'TERMINATED' })
+const inContact = { contact: 'IN_CONTACT', lostContactSince: null } as const
+
+/** For each decision: to whom it can happen, and what it changes. The four axes are independent (domain: modelling trap 4). */
+const decisions = {
+  ADMITTED: [wantsToJoin, (on) => ({ stage: 'PROBATIONARY', membership: 'NORMAL', joinedOn: on, fullMemberOn: null })],
+  MADE_FULL: [isOnProbation, (on) => ({ stage: 'FULL', fullMemberOn: on })],
+  DISQUALIFIED: [isOnProbation, ends],
+  SUSPENDED: [isMember, () => ({ membership: 'SUSPENDED' })],
+  RESTORED: [isSuspended, () => ({ membership: 'NORMAL', ...inContact })],
+  DIED: [(m) => hasMembership(m) || wantsToJoin(m), ends],
+  RESIGNED: [hasMembership, ends],
+  REMOVED: [hasMembership, ends],
+  OTHER_END: [hasMembership, ends],
+  CORRECTED_IN: [
+    (m) => m.stage === 'FORMER',
+    (_on, m) => ({ stage: m.fullMemberOn === null ? 'PROBATIONARY' : 'FULL', membership: 'NORMAL' }),
+  ],
+  LOST_CONTACT: [(m) => hasMembership(m) && m.contact === 'IN_CONTACT', (on) => ({ contact: 'LOST_CONTACT', lostContactSince: on })],
+  FOUND: [(m) => hasMembership(m) && m.contact === 'LOST_CONTACT', () => inContact],
+  ABROAD: [(m) => hasMembership(m) && m.mobility === 'RESIDENT', () => ({ mobility: 'ABROAD' })],
+  BACK: [(m) => hasMembership(m) && m.mobility === 'ABROAD', () => ({ mobility: 'RESIDENT' })],
+} satisfies Partial<Record<Kind, [can: (m: OnFile) => boolean, does: (on: string, m: OnFile) => Partial<OnFile>]>>
+
+export interface Decision {
+  kind: keyof typeof decisions
+  /** Its legal day, Asia/Shanghai: of an admission that of the branch's meeting, of becoming full the end of the probation. Not after today. */
+  on: string
+  /** Title or number of the paper. */
+  paper: string
+  /** Of becoming full, where it was approved after its legal day: until then they had no vote. */
+  approvedOn?: string
+}
+
+/** Can this be decided about somebody who stands so? */
+export const canHappen = (kind: Decision['kind'] | 'RIGHTS_REST', member: OnFile): boolean =>
+  kind === 'RIGHTS_REST' ? hasMembership(member) : decisions[kind][0](member)
+
+async function lock(ctx: Context, county: string, memberId: string): Promise<OnFile> {
+  const member = await readStanding(ctx, county, memberId)
+  if (member === undefined) throw new DomainError('NOT_FOUND')
+  return member
+}
+
+const doesNotFit = ({ name }: OnFile) =>
+  cannot(
+    'KIND_NOT_APPLICABLE',
+    `${name}现在的党籍情况不能这样变更，请打开党员信息核对。`,
+    `This does not fit what is on record of ${name} now. Open the record and check it.`,
+  )
+
+async function branchOf(ctx: Context, { organisationId }: OnFile): Promise<Node> {
+  const branch = await findNode(ctx, organisationId)
+  if (branch === undefined) throw new DomainError('NOT_FOUND')
+  return branch
+}
+
+async function save(ctx: Context, { county, id: nodeId, path }: Node, memberId: string, m: OnFile): Promise<void> {
+  await ctx.query(sql`
+    update members.member set stage = ${m.stage}, membership = ${m.membership}, joined_on = ${m.joinedOn}, full_member_on = ${m.fullMemberOn},
+      contact = ${m.contact}, lost_contact_since = ${m.lostContactSince}, mobility = ${m.mobility},
+      flow_destination = case when ${m.mobility === 'RESIDENT'} then '' else flow_destination end, content_hash = ''::bytea, version = version + 1
+    where county = ${county} and id = ${memberId}`)
+  await recount(ctx, county, nodeId, path)
+  ctx.emit({ type: 'members.member.changed', county, nodeId, path, subjectId: memberId })
+}
+
+/**
+ * The one way in which a standing changes: record, affiliation, posts, counts and ledger. Nobody leaves before they came: such a day counts as that of their coming.
+ * @param agree waited for once nothing else stands in the way
+ * @throws DomainError DATES_DISAGREE, ASK_SUPERIOR
+ */
+export async function carryOut(
+  ctx: Context,
+  services: Services,
+  [before, after]: [OnFile, OnFile],
+  { kind, on, paper }: Pick<Change, 'kind' | 'on'> & { paper: string },
+  agree?: (person: Person) => Promise<void>,
+): Promise<void> {
+  checkDates(after, dayOf(ctx.now))
+  const branch = await branchOf(ctx, before)
+  const [{ county }, { memberId }] = [branch, before]
+  if (!isInFile(before) && (isInFile(after) || hasMembership(after))) await refuseSecondRecord(ctx, county, memberId)
+  const person = await findPerson(ctx, services, memberId)
+  const gain = gainOf(before, after)
+  if (gain < 0) refuseOffices(ctx, branch, person)
+  await agree?.(person)
+  const day = gain === 0 ? on : await countsFrom(ctx, county, memberId, on)
+  // Their group may have ended since they left the file.
+  if (!isInFile(before)) await ctx.query(sql`update members.member set group_id = null where county = ${county} and id = ${memberId}`)
+  await save(ctx, branch, memberId, after)
+  await noteStage(ctx, { county, memberId, on: day }, before.stage, after.stage)
+  if (kind === 'ADMITTED') await wasHereBy(ctx, branch, memberId, day)
+  else if (isInFile(after) !== isInFile(before))
+    await belongs(ctx, county, memberId, isInFile(after) ? { organisationId: branch.id, groupId: null } : null, day)
+  if (gain !== 0) await settlePosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
+  await noteChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
+  ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
+}
+
+/** One person is on file once. @throws DomainError KIND_NOT_APPLICABLE when they have applied again, with a new record */
+async function refuseSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
+  const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and former_sealed is not null`)
+  if (old === undefined) return
+  throw cannot(
+    'KIND_NOT_APPLICABLE',
+    '此人已经重新申请入党。请先终止那次申请，在这份党员信息里重新填上身份证号，再恢复。',
+    'They have applied again. Have that application ended and enter the identity number in this record again; then restore it.',
+  )
+}
+
+/** By how many the members become more. */
+export const gainOf = (before: OnFile, after: OnFile): number => Number(isMember(after)) - Number(isMember(before))
+
+/**
+ * What was decided about somebody. It asks nobody's agreement, since the procedure that calls it has had it.
+ * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE when it cannot happen to them as they stand, DATES_DISAGREE, ASK_SUPERIOR
+ */
+export async function changeStanding(
+  ctx: Context,
+  services: Services,
+  county: string,
+  memberId: string,
+  decision: Decision,
+): Promise<void> {
+  const { kind, on, approvedOn = on } = decision
+  const before = await lock(ctx, county, memberId)
+  const [can, does] = decisions[kind]
+  if (!can(before)) throw doesNotFit(before)
+  if (on > dayOf(ctx.now))
+    throw cannot('DATES_DISAGREE', '这一天还没有到，请到那天再办。', 'That day has not come yet. Do this when it has.')
+  await carryOut(ctx, services, [before, { ...before, ...does(on, before) }], decision)
+  if (kind === 'MADE_FULL' && approvedOn > on) await noteRest(ctx, county, memberId, on, addDays(approvedOn, -1))
+}
+
+/** What was said before of these days and later ones holds no more: so rights come back early. */
+async function noteRest(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
+  const of = sql`county = ${county} and member_id = ${memberId}`
+  await ctx.query(sql`delete from members.rest where ${of} and from_day >= ${from}`)
+  await ctx.query(sql`update members.rest set until_day = ${from}::date - 1 where ${of} and until_day >= ${from}`)
+  await ctx.query(sql`insert into members.rest (county, member_id, from_day, until_day) values (${county}, ${memberId}, ${from}, ${until})`)
+}
+
+/** From the one day to the other, both included, they neither vote nor can be elected. Why is not known here. @throws DomainError NOT_FOUND */
+export async function letRightsRest(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
+  const member = await lock(ctx, county, memberId)
+  await noteRest(ctx, county, memberId, from, until)
+  await ctx.query(sql`update members.member set rights_suspended_until = ${until} where county = ${county} and id = ${memberId}`)
+  await save(ctx, await branchOf(ctx, member), memberId, member)
+  ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
+}
+
+/** The day, or the later one on which they last came to the branch or left it. */
+const countsFrom = async (ctx: Context, county: string, memberId: string, on: string): Promise<string> =>
+  (
+    await ctx.get(sql<{ day: string }>`
+      select greatest(${on}::date, max(on_day)) as day from members.change
+      where county = ${county} and member_id = ${memberId} and (gain <> 0 or kind = 'MOVED_IN')`)
+  ).day
+
+/** Somebody may be written down here only after the meeting that admitted them. */
+async function wasHereBy(ctx: Context, { county, id }: Node, memberId: string, day: string): Promise<void> {
+  const was = await ctx.find(sql`
+    select from members.affiliation where county = ${county} and member_id = ${memberId} and organisation_id = ${id} and valid_from <= ${day}::date`)
+  if (was === undefined) await isHereSince(ctx, county, memberId, id, day)
+}
+
+/**
+ * How far somebody has come who is no member yet, or no more and applies again, from the day on its paper. The same again changes nothing.
+ * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE for a member
+ */
+export async function setStage(
+  ctx: Context,
+  county: string,
+  memberId: string,
+  stage: 'APPLICANT' | 'ACTIVIST' | 'DEVELOPMENT_TARGET',
+  on: string,
+): Promise<void> {
+  const before = await lock(ctx, county, memberId)
+  if (hasMembership(before)) throw doesNotFit(before)
+  if (before.stage === stage && isInFile(before)) return
+  const branch = await branchOf(ctx, before)
+  await save(ctx, branch, memberId, { ...before, stage, membership: 'NONE' })
+  await noteStage(ctx, { county, memberId, on }, before.stage, stage)
+  if (!isInFile(before)) await belongs(ctx, county, memberId, { organisationId: branch.id, groupId: null }, dayOf(ctx.now))
+}

@@ -1,0 +1,45 @@
+/** How somebody stands on the four axes, and since when. */
+import type { mobilities } from '#contract/directory/members'
+import { type Context, type Node, type RawBuilder, sql } from '#platform'
+import type { checkDates } from './dates.ts'
+import type { OnRecord } from './standing.ts'
+
+export interface StandingNow
+  extends Omit<Parameters<typeof checkDates>[0], 'branchSince'>, Pick<OnRecord, 'name' | 'identityMasked' | 'membership'> {
+  memberId: string
+  organisationId: string
+  mobility: (typeof mobilities)[number]
+  /** Null unless they are suspended, and the day is known. */
+  suspendedOn: string | null
+  /** When they last went abroad, if that is known. */
+  abroadOn: string | null
+}
+
+const last = (...kinds: string[]) => sql`(
+  select max(c.on_day) from members.change c where c.county = m.county and c.member_id = m.id and c.kind = any(${kinds}::text[]))`
+
+/** Whoever was suspended before there was a ledger left the roster on that day. */
+const columns = sql`m.id as "memberId", m.name, m.identity_masked, m.organisation_id, m.stage, m.membership, m.born_on, m.joined_on, m.full_member_on, m.contact,
+  m.lost_contact_since, m.mobility, ${last('ABROAD')} as abroad_on, case when m.membership = 'SUSPENDED' then coalesce(${last('SUSPENDED', 'CORRECTED_OUT')},
+    (select max(a.valid_to) from members.affiliation a where a.county = m.county and a.member_id = m.id)) end as suspended_on`
+
+/** Locks the record. Undefined where the caller may not see it. */
+export const readStanding = (ctx: Context, county: string, memberId: string): Promise<StandingNow | undefined> =>
+  ctx.find(sql<StandingNow>`select ${columns} from members.member m where m.county = ${county} and m.id = ${memberId} for update of m`)
+
+/** Whom the records of these branches may speak of: all who are on file there or ever were, as far as the caller sees them. */
+export const listEver = (
+  ctx: Context,
+  county: string,
+  branchIds: readonly string[],
+): Promise<Pick<StandingNow, 'memberId' | 'name' | 'stage'>[]> =>
+  ctx.query(sql<StandingNow>`
+    select id as "memberId", name, stage from members.member where county = ${county} and id in (
+      select id from members.member where county = ${county} and organisation_id = any(${branchIds}::uuid[])
+      union select member_id from members.affiliation where county = ${county} and organisation_id = any(${branchIds}::uuid[]))`)
+
+/** Members of a branch who are out of contact, suspended or not; those who work away are followed by their registration until then. @param and SQL about `m` */
+export const listLost = (ctx: Context, { county, id }: Node, and: RawBuilder<unknown>): Promise<StandingNow[]> =>
+  ctx.query(sql<StandingNow>`
+    select ${columns} from members.member m where m.county = ${county} and m.organisation_id = ${id} and m.contact = 'LOST_CONTACT'
+      and m.stage in ('FULL', 'PROBATIONARY') and m.membership in ('NORMAL', 'SUSPENDED') and ${and} order by m.pinyin, m.id`)

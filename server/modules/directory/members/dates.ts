@@ -1,0 +1,66 @@
+/** Dates of a member that must agree with one another and with the stage (domain: modelling trap 5). */
+import type { putMember } from '#contract/directory/members'
+import type { BodyOf } from '#contract/operation'
+import { DomainError } from '#platform'
+
+type Input = Pick<BodyOf<typeof putMember>, 'stage' | 'bornOn' | 'joinedOn' | 'fullMemberOn' | 'contact' | 'lostContactSince'> &
+  Partial<Pick<BodyOf<typeof putMember>, 'branchSince'>>
+type Disagreement = readonly [wrong: boolean, field: keyof Input, zh: string, en: string]
+
+/** What has happened already when it is written down. */
+const ahead = [
+  ['bornOn', '出生日期', 'birth'],
+  ['branchSince', '进入当前党支部日期', 'coming to the branch'],
+  ['joinedOn', '入党日期', 'joining'],
+  ['fullMemberOn', '转正日期', 'becoming a full member'],
+  ['lostContactSince', '失去联系日期', 'losing contact'],
+] as const
+
+/** @param today the legal date, Asia/Shanghai. @throws DomainError DATES_DISAGREE naming every date that is wrong */
+export function checkDates(input: Input, today: string): void {
+  const { stage, bornOn, joinedOn, fullMemberOn, contact, lostContactSince } = input
+  const isMember = stage === 'FULL' || stage === 'PROBATIONARY'
+  const all: readonly Disagreement[] = [
+    ...ahead.map(([field, zh, en]): Disagreement => [
+      (input[field] ?? '') > today,
+      field,
+      `${zh}不能晚于今天`,
+      `the date of ${en} is in the future`,
+    ]),
+    [isMember && joinedOn === null, 'joinedOn', '党员需要填写入党日期', 'a member needs the date of joining'],
+    [joinedOn !== null && joinedOn <= bornOn, 'joinedOn', '入党日期应晚于出生日期', 'the date of joining must be after birth'],
+    [stage === 'FULL' && fullMemberOn === null, 'fullMemberOn', '正式党员需要填写转正日期', 'a full member needs the date of becoming one'],
+    [
+      stage === 'PROBATIONARY' && fullMemberOn !== null,
+      'fullMemberOn',
+      '预备党员还没有转正日期，请删去',
+      'a member on probation has no such date yet',
+    ],
+    [
+      joinedOn !== null && fullMemberOn !== null && fullMemberOn < joinedOn,
+      'fullMemberOn',
+      '转正日期不能早于入党日期',
+      'a member cannot become full before joining',
+    ],
+    [
+      contact === 'IN_CONTACT' && lostContactSince !== null,
+      'lostContactSince',
+      '未失联的党员不填失去联系日期',
+      'only a member who lost contact has that date',
+    ],
+    [
+      contact === 'LOST_CONTACT' && lostContactSince === null,
+      'lostContactSince',
+      '失联党员需要填写失去联系日期',
+      'a member who lost contact needs the date',
+    ],
+  ]
+  const wrong = all.filter(([isWrong]) => isWrong)
+  const [first] = wrong
+  if (first === undefined) return
+  throw new DomainError('DATES_DISAGREE', {
+    status: 400,
+    sentence: { zh: `${first[2]}，请核对日期。`, en: `Please check the dates: ${first[3]}.` },
+    fields: wrong.map(([, field, zh, en]) => ({ path: `body.${field}`, message: `${zh} / ${en}` })),
+  })
+}

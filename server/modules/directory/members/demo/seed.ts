@@ -1,0 +1,112 @@
+/** Puts the members of the demo, their branches' committees and the counts, each in a few statements. */
+import { demoId, findNode, findTerm, type Kind, listNodes, type SeatHeld, setSeats } from '#modules/directory/organisations'
+import { spellPerson } from '#modules/directory/areas'
+import { type Context, insert, type Node, type Services, sql } from '#platform'
+import { dayOf, everywhere, rule } from '#rules'
+import { type DemoMember, membersOf } from './people.ts'
+import { sealPersonal } from '../personal.ts'
+import { isInFile } from '../standing.ts'
+import { tallied } from '../tallies.ts'
+
+const holders: readonly Kind[] = ['BRANCH', 'FLOATING_ORG']
+/** Members written with one statement. */
+const atOnce = 1500
+
+const latest = (one: string, other: string) => (one > other ? one : other)
+
+const isFull = ({ stage, membership }: DemoMember) => stage === 'FULL' && membership === 'NORMAL'
+/** Whoever stands later in a branch has no seat there. */
+const mostSeats = 5
+
+type Branch = Node & { establishedOn: string; members: DemoMember[] }
+
+export async function seed(ctx: Context, services: Services): Promise<void> {
+  const province = await findNode(ctx, demoId('committee', '530000000000'))
+  if (province === undefined) throw new Error('the organisations of the demo come before its members')
+  const today = dayOf(ctx.now)
+  let known = 0
+  const branches = (await listNodes(ctx, province.path, holders)).map((node): Branch => {
+    const members = membersOf(node, known, today)
+    known += members.length
+    return { ...node, members }
+  })
+  await addMembers(ctx, services, branches)
+  await countAll(ctx)
+  const committees = await listNodes(ctx, province.path, ['LOCAL_COMMITTEE', 'GRASSROOTS_COMMITTEE'])
+  const highways = await listNodes(ctx, (await findNode(ctx, demoId('highways')))?.path ?? '', ['GENERAL_BRANCH'])
+  await fillSeats(ctx, [...branches, ...ledFromBelow([...committees.slice(1), ...highways], branches)], today)
+}
+
+/** Seals the next part while PostgreSQL writes the last one. */
+async function addMembers(ctx: Context, { secrets }: Services, branches: readonly Branch[]): Promise<void> {
+  const people = branches.flatMap((branch) => branch.members.map((member) => ({ branch, member })))
+  let writing: Promise<unknown> = Promise.resolve()
+  for (let from = 0; from < people.length; from += atOnce) {
+    const part = people.slice(from, from + atOnce)
+    const rows = part.map(({ branch: { county, id: organisationId, path }, member }) => {
+      const { identityNumber, phone, branchSince: _since, ...columns } = member
+      const sealed = { ...spellPerson(member.name), ...sealPersonal(secrets, identityNumber, phone) }
+      // No input was sent for these, so there is none to recognise again: the hash is empty.
+      return { county, organisationId, path, ...columns, ...sealed, contentHash: '' }
+    })
+    const stays = part.map(({ branch: { county, id: organisationId }, member }) => ({
+      county,
+      memberId: member.id,
+      organisationId,
+      validFrom: member.branchSince,
+      validTo: isInFile(member) ? null : latest(member.branchSince, member.lostContactSince ?? ''),
+      said: true,
+    }))
+    await writing
+    writing = Promise.all([ctx.query(insert('members.member', rows)), ctx.query(insert('members.affiliation', stays))])
+  }
+  await writing
+}
+
+/** The counts of every branch, as `recount` keeps them for one. */
+async function countAll(ctx: Context): Promise<void> {
+  await ctx.query(sql`
+    insert into members.tally (county, organisation_id, path, all_members, full_members, floating)
+    select county, organisation_id, path, ${tallied} from members.member group by county, organisation_id, path`)
+}
+
+/** The committees above branches, each with a member from there who leads nothing else: their superiors have somebody to ring. */
+function ledFromBelow(committees: readonly Node[], branches: readonly Branch[]): Pick<Branch, 'id' | 'members'>[] {
+  const free = new Set(
+    branches.flatMap(({ path, members }) =>
+      members.filter((member, n) => n >= mostSeats && isFull(member) && member.phone !== null).map((member) => ({ path, member })),
+    ),
+  )
+  return committees.flatMap(({ id, path }) => {
+    const found = free.values().find((each) => each.path.startsWith(path))
+    if (found === undefined) return []
+    free.delete(found)
+    return [{ id, members: [found.member] }]
+  })
+}
+
+async function fillSeats(ctx: Context, branches: readonly Pick<Branch, 'id' | 'members'>[], today: string): Promise<void> {
+  const committees = await Promise.all(
+    branches.map(async ({ id, members }) => {
+      const term = await findTerm(ctx, id, today)
+      return { organisationId: id, seats: term === null ? [] : seatsFor(members, term.startOn) }
+    }),
+  )
+  await setSeats(ctx, committees)
+}
+
+/** A committee of three or five from so many full members on, as ORG-COMMITTEE-MIN says; below that a secretary only (ORG-NO-COMMITTEE). */
+function seatsFor(members: readonly DemoMember[], from: string): SeatHeld[] {
+  const full = members.filter(isFull)
+  const { min, seats } = rule('ORG-COMMITTEE-MIN', everywhere).params as { min: number; seats: { min: number; max: number } }
+  const roles: readonly SeatHeld['role'][] =
+    full.length < min
+      ? ['书记']
+      : full.length < 3 * seats.max
+        ? ['书记', '组织委员', '宣传委员']
+        : ['书记', '组织委员', '宣传委员', '纪检委员', '副书记']
+  return roles.flatMap((role, n) => {
+    const member = full[n]
+    return member === undefined ? [] : [{ role, memberId: member.id, name: member.name, from, until: null, source: 'ELECTED' as const }]
+  })
+}

@@ -1,0 +1,39 @@
+/** Two people of one name in one branch: 王伟（第一党小组） and 王伟（第二党小组）. */
+import { namesOf } from '#modules/directory/organisations'
+import { type Context, type Sentence, sql } from '#platform'
+
+interface Person {
+  id: string
+  name: string
+  groupId: string | null
+  born: number
+}
+
+/**
+ * What tells those of the same name apart: their groups, or else the years they were born in.
+ * @param tellsYears may the reader know when others were born? Fellow members may not
+ */
+export async function apart(
+  ctx: Context,
+  county: string,
+  people: readonly { memberId: string; name: string }[],
+  tellsYears: boolean,
+): Promise<Map<string, Sentence>> {
+  const twins = [...Map.groupBy(people, ({ name }) => name).values()].filter(({ length }) => length > 1).flat()
+  if (twins.length === 0) return new Map()
+  const rows = await ctx.query(sql<Person>`
+    select id, name, group_id, extract(year from born_on)::int as born from members.member
+    where county = ${county} and id = any(${twins.map(({ memberId }) => memberId)}::uuid[])`)
+  const groups = await namesOf(
+    ctx,
+    rows.flatMap(({ groupId }) => groupId ?? []),
+  )
+  return new Map(
+    rows.flatMap((row): [string, Sentence][] => {
+      const group = groups.get(row.groupId ?? '')
+      const isAlone = rows.filter(({ name, groupId }) => name === row.name && groupId === row.groupId).length === 1
+      if (group !== undefined && isAlone) return [[row.id, { zh: group, en: group }]]
+      return tellsYears ? [[row.id, { zh: `${row.born}年生`, en: `born ${row.born}` }]] : []
+    }),
+  )
+}

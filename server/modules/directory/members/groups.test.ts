@@ -1,0 +1,112 @@
+/** Given a branch: its secretary sets up 党小组, moves members between them and ends one, without anybody above. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listGroups, putGroup } from '#contract/directory/groups'
+import { me } from '#contract/portal/identity'
+import { getGathering, notifyGathering, putGathering } from '#contract/party-life/meetings'
+import { listMembers } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import { listChildOrganisations } from '#contract/directory/organisations'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { addDays, dayOf } from '#rules'
+
+const branch = '甲村党支部'
+let place: OpenTestHouse
+let secretary: Person
+let people: string[]
+beforeAll(async () => {
+  place = await openTestHouse()
+  people = await place.addMembers(branch, 6)
+  secretary = await place.signIn('BRANCH_SECRETARY', branch)
+})
+afterAll(() => place.close())
+
+const organisationId = () => place.node(branch).id
+const versionOf = async (groupId: string) =>
+  (await secretary.call(listGroups, { params: { organisationId: organisationId() } })).items.find(({ id }) => id === groupId)?.version
+const put = async (groupId: string, name: string, memberIds: string[], leaderId: string | null = null, ended = false) => {
+  const body = { name, memberIds, leaderId, ended, version: await versionOf(groupId) }
+  return secretary.call(putGroup, { params: { organisationId: organisationId(), groupId }, body })
+}
+const inside = async (groupId: string) =>
+  (await secretary.call(listGroups, { params: { organisationId: organisationId() } })).people
+    .filter((person) => person.groupId === groupId)
+    .map(({ id }) => id)
+const [first, second, meeting] = [randomUUID(), randomUUID(), randomUUID()]
+
+// Was: only the township founded a group, by document; the secretary found no way and no word about it.
+test('the secretary founds a group; its leader calls its meeting, and its members are told', async () => {
+  const [leaderId = '', memberId = '', other = ''] = people
+  const [leader, member] = [
+    await place.signIn('MEMBER', branch, { memberId: leaderId, name: '白世志' }),
+    await place.signIn('MEMBER', branch, { memberId, name: '黄开才' }),
+  ]
+  await put(first, '第一党小组', [leaderId, memberId, other], leaderId)
+  expect(await put(first, '第一党小组', [leaderId, memberId, other], leaderId)).toMatchObject({
+    items: [{ id: first, name: '第一党小组', leaderId }],
+  })
+  const below = await secretary.call(listChildOrganisations, { params: { organisationId: organisationId() } })
+  expect(below.items).toMatchObject([{ id: first, kind: 'GROUP' }])
+  const titles = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
+  expect(await titles(leader)).toContain('您担任第一党小组的党小组长')
+  expect((await titles(member)).filter((title) => title === '您编入第一党小组')).toHaveLength(1)
+
+  const { posts } = await leader.call(me)
+  expect(posts.map(({ role, organisationId: at }) => [role, at])).toContainEqual(['GROUP_LEADER', first])
+
+  const params = { organisationId: organisationId(), gatheringId: meeting }
+  const plannedStart = new Date(Date.now() + 3 * 86_400_000).toISOString()
+  const segments = [{ id: randomUUID(), kind: 'GROUP_MEETING' as const }]
+  await secretary.call(putGathering, { params, body: { title: '党小组会', segments, groupId: first, mode: 'ONSITE', plannedStart } })
+  await secretary.call(notifyGathering, { params })
+  expect((await secretary.call(getGathering, { params })).roster).toHaveLength(3)
+
+  // Whoever moves on is expected there no more, and days before today keep their groups.
+  await put(second, '第二党小组', [other])
+  await place.catchUp()
+  expect([await inside(first), await inside(second)]).toEqual([expect.arrayContaining([leaderId, memberId]), [other]])
+  expect((await secretary.call(getGathering, { params })).roster).toHaveLength(2)
+  const asOf = addDays(dayOf(new Date()), -1)
+  const before = await secretary.call(listMembers, { params: { organisationId: organisationId() }, query: { asOf } })
+  expect(before.items.find(({ id }) => id === other)?.groupId ?? null).toBeNull()
+})
+
+// Was: two who had the same list before them; whoever saved last took out again whom the other had just put in.
+test('a list that somebody else has changed since is not written over', async () => {
+  const [, , , fourth = '', fifth = ''] = people
+  const groupId = randomUUID()
+  await put(groupId, '流动党小组', [fourth])
+  const version = await versionOf(groupId)
+  const ask = (memberIds: string[], seen = version) =>
+    secretary.ask(putGroup, {
+      params: { organisationId: organisationId(), groupId },
+      body: { name: '流动党小组', memberIds, version: seen },
+    })
+  const answers = await Promise.all([ask([fourth, fifth]), ask([])])
+  expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200, 409]))
+  await put(groupId, '流动党小组', [fourth, fifth])
+  expect((await ask([fourth, fifth])).status, 'the same again').toBe(200)
+  expect((await ask([fourth])).body).toMatchObject({ code: 'STALE_VERSION' })
+  // Another group has taken somebody over.
+  const seen = await versionOf(groupId)
+  await put(second, '第二党小组', [fifth])
+  expect((await ask([fourth, fifth], seen)).body).toMatchObject({ code: 'STALE_VERSION' })
+  await put(groupId, '流动党小组', [], null, true)
+})
+
+test('names are told apart, nobody from elsewhere comes in, and an ended group lets its people and its meetings go', async () => {
+  const [stranger = ''] = await place.addMembers('乙村党支部', 1)
+  const refused = async (body: { name: string; memberIds: string[]; leaderId?: string }) =>
+    (await secretary.ask(putGroup, { params: { organisationId: organisationId(), groupId: randomUUID() }, body })).body
+  expect(await refused({ name: '第一党小组', memberIds: [] })).toMatchObject({ fields: [{ path: 'body.name' }] })
+  expect(await refused({ name: '第三党小组', memberIds: [stranger] })).toMatchObject({ fields: [{ path: 'body.memberIds' }] })
+  expect(await refused({ name: '第三党小组', memberIds: [], leaderId: people[0] ?? '' })).toMatchObject({
+    fields: [{ path: 'body.leaderId' }],
+  })
+  expect(await put(first, '第一党小组', [], null, true)).toMatchObject({ items: [{ id: second }] })
+  await place.catchUp()
+  expect(await inside(first)).toEqual([])
+  // Was: a meeting of a group that had ended stayed on the calendar, with nobody expected.
+  const { state } = await secretary.call(getGathering, { params: { organisationId: organisationId(), gatheringId: meeting } })
+  expect(state).toBe('CANCELLED')
+})

@@ -1,0 +1,134 @@
+/** 党小组: who is in which group of a branch, and who leads it. Days before today keep their groups. */
+import type { z } from 'zod'
+import type { Groups, putGroup } from '#contract/directory/groups'
+import type { BodyOf } from '#contract/operation'
+import { apart as apartFromOffices, roles } from '#contract/roles'
+import { endGroup, findNode, groupsOf, leadGroup, nameGroup } from '#modules/directory/organisations'
+import {
+  accountsOf,
+  type Context,
+  DomainError,
+  endPosts,
+  hashOf,
+  type Node,
+  type Services,
+  sql,
+  subjectsAt,
+  tell,
+  wrong,
+  inTurn,
+} from '#platform'
+import { dayOf } from '#rules'
+import { belongs } from './affiliation.ts'
+import { apart } from './disambiguateNames.ts'
+import { rosterOf } from './roster.ts'
+import { holdsMembers, holdsNone } from './write.ts'
+
+/** The same for the same group: members come and go in many ways, and each of them is a change. */
+const versionOf = ({ name, leaderId, memberIds }: Pick<BodyOf<typeof putGroup>, 'name' | 'leaderId' | 'memberIds'>): string =>
+  hashOf([name, leaderId, memberIds.toSorted()]).toString('base64url')
+
+/** The groups of a branch and everybody who could be in one. @throws DomainError KIND_NOT_APPLICABLE */
+export async function list(ctx: Context, branch: Node): Promise<z.output<typeof Groups>> {
+  if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
+  const [groups, people] = await Promise.all([groupsOf(ctx, branch.id), rosterOf(ctx, branch)])
+  const twins = await apart(ctx, branch.county, people, true)
+  const leads = (leaderId: string | null, groupId: string) =>
+    people.some((person) => person.memberId === leaderId && person.groupId === groupId)
+  return {
+    items: groups.map(({ id, name, leaderId: led }) => {
+      const leaderId = leads(led, id) ? led : null
+      const memberIds = people.filter(({ groupId }) => groupId === id).map(({ memberId }) => memberId)
+      return { id, name, leaderId, version: versionOf({ name, leaderId, memberIds }) }
+    }),
+    people: people.map(({ memberId, name, groupId }) => ({ id: memberId, name, groupId, apart: twins.get(memberId) ?? null })),
+  }
+}
+
+/**
+ * Sets up a group of this branch, or changes it, in one go. The same again changes nothing.
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE
+ */
+export async function put(ctx: Context, services: Services, branch: Node, groupId: string, input: BodyOf<typeof putGroup>): Promise<void> {
+  await inTurn(ctx, `groups of ${branch.id}`)
+  const { items, people } = await list(ctx, branch)
+  const version = items.find(({ id }) => id === groupId)?.version
+  const isSame = !input.ended && version === versionOf(input)
+  if (version !== undefined && version !== input.version && !isSame)
+    throw new DomainError(input.version === undefined ? 'ID_TAKEN' : 'STALE_VERSION')
+  const memberIds = input.ended ? [] : input.memberIds
+  const leaderId = input.ended ? null : input.leaderId
+  if (memberIds.some((id) => !people.some((person) => person.id === id)))
+    throw wrong('INVALID', 'body.memberIds', '名单里有人不在本支部，请重新选择', 'somebody on the list does not belong to this branch')
+  if (leaderId !== null && !memberIds.includes(leaderId))
+    throw wrong('INVALID', 'body.leaderId', '组长从本小组的党员中选择', 'the leader is one of the members of the group')
+  if (!input.ended) await nameGroup(ctx, branch, groupId, input.name)
+  const group = await findNode(ctx, groupId)
+  if (group?.kind !== 'GROUP' || group.parentId !== branch.id) throw new DomainError('NOT_FOUND')
+  if (group.ended && !input.ended) throw new DomainError('ENDED')
+  const came = people.filter(({ id, groupId: before }) => memberIds.includes(id) && before !== groupId).map(({ id }) => id)
+  const left = people.filter(({ id, groupId: before }) => !memberIds.includes(id) && before === groupId).map(({ id }) => id)
+  await place(ctx, branch, came, groupId)
+  await place(ctx, branch, left, null)
+  await leadGroup(ctx, groupId, leaderId)
+  await giveToLeader(ctx, services, group, leaderId)
+  if (input.ended) await endGroup(ctx, group)
+  await tellNewcomers(ctx, group, came, people.find(({ id }) => id === leaderId)?.name)
+  ctx.audit({ operation: 'members.putGroup', county: branch.county, subjectId: groupId, rows: came.length + left.length })
+  ctx.after(() => services.forget())
+}
+
+/** From today on these members are in this group of the branch, or in none. */
+async function place(ctx: Context, branch: Node, memberIds: readonly string[], groupId: string | null): Promise<void> {
+  const { id: organisationId, county, path } = branch
+  // The hash of what was last registered no longer fits.
+  await ctx.query(sql`
+    update members.member set group_id = ${groupId}, content_hash = ''::bytea, version = version + 1
+    where county = ${county} and id = any(${memberIds}::uuid[]) and organisation_id = ${organisationId}`)
+  for (const memberId of memberIds) {
+    await belongs(ctx, county, memberId, { organisationId, groupId }, dayOf(ctx.now))
+    ctx.emit({ type: 'members.member.changed', county, nodeId: organisationId, path, subjectId: memberId })
+  }
+}
+
+/** Whoever leads a group calls its meetings and writes their records; who led it before does so no more. Without an account the branch does it. */
+async function giveToLeader(ctx: Context, services: Services, group: Node, leaderId: string | null): Promise<void> {
+  const role = 'GROUP_LEADER'
+  const held = await subjectsAt(ctx, group.id, role)
+  const former = held.filter((memberId) => memberId !== leaderId)
+  await endPosts(ctx, former, { roles: [role], nodeId: group.id })
+  if (leaderId === null || held.length > former.length) return
+  const accountId = (await accountsOf(ctx, [leaderId])).get(leaderId)
+  if (accountId === undefined) return
+  // The 三员 have no office beside theirs.
+  if ((await services.identity.posts(ctx, accountId)).some((post) => apartFromOffices.includes(post.role))) return
+  const postId = await services.identity.putPost(ctx, { accountId, role, nodeId: group.id })
+  if (accountId === ctx.account.id) return
+  await tell(ctx, [accountId], {
+    kind: 'members.group',
+    title: { zh: `您担任${group.name}的${roles[role].zh}`, en: `You lead ${group.name} now` },
+    body: {
+      zh: '请召集小组的第一次党小组会：在首页换到这个岗位，就能安排、点名、写记录。',
+      en: 'Call the first meeting of the group: change to this post on the first page to plan it, call the roll and write the record.',
+    },
+    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    href: '/',
+    once: `members.leads:${postId}`,
+  })
+}
+
+/** Whoever comes to a group hears which, and who leads it. */
+async function tellNewcomers(ctx: Context, group: Node, memberIds: readonly string[], leader: string | undefined): Promise<void> {
+  const accounts = [...(await accountsOf(ctx, memberIds)).values()].filter((id) => id !== ctx.account.id)
+  await tell(ctx, accounts, {
+    kind: 'members.group',
+    title: { zh: `您编入${group.name}`, en: `You are in ${group.name} now` },
+    body:
+      leader === undefined
+        ? { zh: '开会时会通知您。', en: 'You will be told of its meetings.' }
+        : { zh: `组长是${leader}，开会时会通知您。`, en: `It is led by ${leader}; you will be told of its meetings.` },
+    because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+    href: '/meetings',
+    once: `members.group:${group.id}:${ctx.now.toISOString()}`,
+  })
+}

@@ -1,0 +1,104 @@
+/**
+ * The roster as the intranet is given it: who is a member of which branch today, and what tells one person from another. Telephones, addresses,
+ * work, papers and whoever is not, or no longer, a member stay outside. Source: domain.md §11.7.
+ */
+import { z } from 'zod'
+import { spellPerson } from '#modules/directory/areas'
+import { contacts, genders, mobilities } from '#contract/directory/members'
+import { Day, Id, line } from '#contract/schemas'
+import { type Context, insert, type Node, type Secrets, sql } from '#platform'
+import { sealPersonal } from './personal.ts'
+import { recount } from './tallies.ts'
+
+export const MemberCopy = z.strictObject({
+  id: Id,
+  /** Goes on with every change of the record, also from county to county. */
+  version: z.int(),
+  groupId: Id.nullable(),
+  name: line(60),
+  gender: z.enum(genders),
+  identityNumber: z.string().max(18),
+  ethnicity: z.string().regex(/^\d{2}$/),
+  bornOn: Day,
+  education: z.string().regex(/^\d{2}$/),
+  stage: z.enum(['FULL', 'PROBATIONARY']),
+  joinedOn: Day.nullable(),
+  fullMemberOn: Day.nullable(),
+  contact: z.enum(contacts),
+  mobility: z.enum(mobilities),
+  rightsSuspendedUntil: Day.nullable(),
+  /** Since when they are in this branch and group. */
+  since: Day,
+})
+type Copy = z.output<typeof MemberCopy>
+type Branch = Pick<Node, 'id' | 'county' | 'path'>
+
+/** The roster of each of these organisations that has one, by its id. */
+export async function copyRosters(ctx: Context, secrets: Secrets, branches: readonly Branch[]): Promise<Map<string, Copy[]>> {
+  const rows = await ctx.query(sql<Omit<Copy, 'identityNumber'> & { organisationId: string; identitySealed: Buffer }>`
+    select m.organisation_id, m.id, m.version, m.group_id, m.name, m.gender, m.identity_sealed, m.ethnicity, m.born_on, m.education, m.stage,
+      m.joined_on, m.full_member_on, m.contact, m.mobility, m.rights_suspended_until, a.valid_from as since
+    from unnest(${branches.map(({ county }) => county)}::text[], ${branches.map(({ id }) => id)}::uuid[]) b(county, id)
+    join members.member m on m.county = b.county and m.organisation_id = b.id
+    join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
+    where m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL' order by m.id`)
+  const rosters = new Map(branches.map(({ id }): [string, Copy[]] => [id, []]))
+  for (const { organisationId, identitySealed, ...member } of rows)
+    rosters.get(organisationId)?.push({ ...member, identityNumber: secrets.open(identitySealed) })
+  return rosters
+}
+
+/**
+ * A member inside the caller's scope with their identity number, for a record that is begun from the roster. `listMembers` finds their id.
+ * @param operation under which the look stands in the audit
+ * @throws DomainError NOT_FOUND
+ */
+export async function getFromRoster(ctx: Context, secrets: Secrets, memberId: string, operation: string) {
+  type Told = Pick<Copy, 'name' | 'gender' | 'ethnicity' | 'bornOn' | 'education' | 'joinedOn'>
+  const { county, sealed, ...member } = await ctx.get(sql<Told & { county: string; sealed: Buffer }>`
+    select county, identity_sealed as sealed, name, gender, ethnicity, born_on, education, joined_on from members.member m
+    where id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
+  ctx.audit({ operation, county, subjectId: memberId, rows: 1 })
+  return { ...member, identityNumber: secrets.open(sealed) }
+}
+
+/**
+ * Puts a roster in the place of the one that was known, sealed under the keys of this zone. Rosters may come in any order: of somebody who stands
+ * in two, the later version of their record says where they are.
+ */
+export async function keepRoster(ctx: Context, secrets: Secrets, branch: Branch, roster: readonly Copy[]): Promise<void> {
+  const { county, id: organisationId, path } = branch
+  const known = await ctx.query(sql<{ id: string; version: number; county: string; organisationId: string; path: string }>`
+    select id, version, county, organisation_id, path from members.member
+    where (county = ${county} and organisation_id = ${organisationId}) or id = any(${roster.map(({ id }) => id)}::uuid[])`)
+  if (known.length + roster.length === 0) return
+  const versions = new Map(roster.map(({ id, version }) => [id, version]))
+  const isLater = (one: (typeof known)[number]) => one.organisationId !== organisationId && one.version > (versions.get(one.id) ?? 0)
+  const later = new Set(known.filter(isLater).map(({ id }) => id))
+  const replaced = known.filter(({ id }) => !later.has(id))
+  const here = roster.filter(({ id }) => !later.has(id))
+  const members = here.map(({ identityNumber, since: _since, ...member }) => ({
+    ...member,
+    ...spellPerson(member.name),
+    ...sealPersonal(secrets, identityNumber, null),
+    county,
+    organisationId,
+    path,
+    membership: 'NORMAL',
+    contentHash: Buffer.alloc(0),
+  }))
+  const them = sql`unnest(${replaced.map((one) => one.county)}::text[], ${replaced.map(({ id }) => id)}::uuid[])`
+  const stays = here.map(({ id: memberId, groupId, since: validFrom }) => ({ county, memberId, organisationId, groupId, validFrom }))
+  await Promise.all([
+    ctx.query(sql`delete from members.affiliation where (county, member_id) in (select * from ${them})`),
+    ctx.query(sql`delete from members.member where (county, id) in (select * from ${them})`),
+    // A number that was put right elsewhere may still stand with somebody whose roster is on its way.
+    ctx.query(sql`
+      update members.member set identity_hash = uuid_send(id)
+      where county = ${county} and identity_hash = any(${members.map(({ identityHash }) => identityHash)}::bytea[])`),
+    ctx.query(insert('members.member', members)),
+    ctx.query(insert('members.affiliation', stays)),
+  ])
+  const touched = new Map([...replaced, { county, organisationId, path }].map((one) => [one.organisationId, one]))
+  for (const one of touched.values()) await recount(ctx, one.county, one.organisationId, one.path)
+}

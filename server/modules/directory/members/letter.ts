@@ -1,0 +1,38 @@
+/** A member as a letter of introduction tells of them, and one who comes with such a letter from outside the province. */
+import { randomUUID } from 'node:crypto'
+import { MemberInput } from '#contract/directory/members'
+import { type Context, type Node, type Services, sql } from '#platform'
+import { dayOf } from '#rules'
+import { write } from './write.ts'
+
+interface Introduced {
+  name: string
+  gender: string
+  ethnicity: string
+  education: string
+  bornOn: string
+  stage: string
+  joinedOn: string
+  fullMemberOn: string | null
+}
+
+/** The numbers are still sealed. @throws DomainError NOT_FOUND outside the caller's walls */
+export const introduced = (ctx: Context, county: string, memberId: string) =>
+  ctx.get(sql<Introduced & { identityMasked: string; identitySealed: Buffer; phoneSealed: Buffer | null }>`
+    select name, gender, ethnicity, education, born_on, stage, joined_on, full_member_on, identity_masked, identity_sealed, phone_sealed
+    from members.member where county = ${county} and id = ${memberId}`)
+
+/** From today on they belong to this branch, as somebody who has moved in. @throws DomainError IDENTITY_NUMBER_TAKEN, DATES_DISAGREE */
+export async function transferIn(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  person: Introduced & { identityNumber: string; phone: string | null },
+  paper: string,
+): Promise<void> {
+  const id = randomUUID()
+  const axes = { membership: 'NORMAL', contact: 'IN_CONTACT', mobility: 'RESIDENT' }
+  const input = MemberInput.parse({ ...person, ...axes, work: '', address: '', sharesPhone: true, branchSince: dayOf(ctx.now) })
+  await write(ctx, services, branch, id, input)
+  await ctx.query(sql`update members.change set kind = 'MOVED_IN', paper = ${paper} where county = ${branch.county} and member_id = ${id}`)
+}

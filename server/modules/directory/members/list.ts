@@ -1,0 +1,142 @@
+/** Members of an organisation and those below it, today or on a day. */
+import type { QueryOf } from '#contract/operation'
+import type { listMembers } from '#contract/directory/members'
+import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
+import { presentRow, rowColumns, type StoredRow } from './rows.ts'
+import { isCounted } from './tallies.ts'
+
+type Query = QueryOf<typeof listMembers>
+
+/** Where the last page ended: the value sorted by, and the id. */
+function decode(cursor: string, sort: Query['sort']): [key: string, id: string] {
+  const [key, id] = Buffer.from(cursor, 'base64url').toString().split('~')
+  const isKey = sort === 'name' ? key !== undefined && !key.includes('\0') : isDay(key)
+  if (key !== undefined && isKey && isId(id)) return [key, id]
+  throw wrongCursor()
+}
+
+/**
+ * SQL: does the column begin with this? As a range and not as `like`: row-level security lets an index be used only by comparisons that are known
+ * to tell nothing of the rows they reject.
+ */
+const begins = (column: RawBuilder<unknown>, typed: string) =>
+  sql`(${column} collate "C" >= ${typed} and ${column} collate "C" < ${`${typed}\u{10ffff}`})`
+
+/**
+ * SQL: members as a relation `m`; with a day, those who belonged to this subtree on it, under the organisation of that day.
+ * Those of the whole tree and of a county are read along an index of their own, in its order.
+ */
+function source(node: Node, asOf: string | undefined): RawBuilder<unknown> {
+  const scope = new Scope(node.path)
+  const isInside = scope.covers(sql`m.path`)
+  if (asOf === undefined) {
+    const isOurs = node.parentId === null ? sql`${isInside} is true` : isCounty(node) ? sql`m.upper = ${node.path}` : isInside
+    return sql`(select * from members.member m where ${isOurs}) m`
+  }
+  return sql`(
+    select m.id, m.county, a.organisation_id, a.group_id, m.name, m.plain, m.pinyin, m.initials, m.gender, m.stage, m.membership, m.contact, m.mobility,
+      m.joined_on, m.month_only, m.phone_masked, m.rights_suspended_until
+    from members.tally t join members.affiliation a on a.county = t.county and a.organisation_id = t.organisation_id
+    join members.member m on m.county = a.county and m.id = a.member_id
+    where ${scope.covers(sql`t.path`)} and a.valid_from <= ${asOf} and (a.valid_to is null or a.valid_to > ${asOf}) and ${isInside} is true
+    union all select id, county, organisation_id, group_id, name, plain collate "C", pinyin collate "C", initials collate "C", gender, stage, membership,
+      'IN_CONTACT', 'RESIDENT', joined_on, '{}', '', null from members.gone(${node.path}, ${asOf})) m`
+}
+
+/** Does it stand on the third level of the tree, as counties do? */
+const isCounty = ({ path }: Node): boolean => path.length === 27
+
+/** The dots with which 阿卜杜热合曼·买买提依明 is written. */
+export const nameDots = '·•・‧.．∙⋅'
+const beside = new RegExp(`[${nameDots}\\s]`, 'g')
+
+/** As `plain` in the table: 阿卜杜热合曼·买买提依明 is written with many dots, and often without one. */
+export const plain = (typed: string): string => typed.replaceAll(beside, '')
+
+/** Characters are looked for in names only, letters also in how these are spelt. */
+const isSpelling = (typed: string): boolean => /^[a-z]/i.test(typed)
+
+/**
+ * SQL: what was typed as conditions that no member meets twice, each with an index of its own; none when nothing was. It begins a name, or the name
+ * as it is spelt, or its initials.
+ */
+function matches(typed: string): RawBuilder<unknown>[] {
+  if (typed === '') return []
+  const name = begins(sql`m.plain`, typed)
+  if (!isSpelling(typed)) return [name]
+  const letters = typed.toLowerCase()
+  const [spelt, initials] = [begins(sql`m.pinyin`, letters), begins(sql`m.initials`, letters)]
+  return [spelt, sql`${initials} and not ${spelt}`, sql`${name} and not ${spelt} and not ${initials}`]
+}
+
+/** SQL: what the list is in order of. People found by the characters of their name stand in the order of these, which is that of its index. */
+function keyOf(sort: Query['sort'], typed: string): RawBuilder<unknown> {
+  if (sort === 'joinedOn') return sql`coalesce(m.joined_on, '9999-12-31'::date)`
+  return typed === '' || isSpelling(typed) ? sql`m.pinyin` : sql`m.plain`
+}
+
+/** Members of this node and below, sorted and paged by key; counts come from the tallies unless a filter asks for less. */
+export async function list(ctx: Context, node: Node, query: Query) {
+  const scope = new Scope(node.path)
+  const { asOf, stage, membership, mobility, sort, limit } = query
+  const typed = plain(query.q)
+  const [afterKey, afterId] = query.cursor === undefined ? [] : decode(query.cursor, sort)
+  const key = keyOf(sort, typed)
+  const filters = [
+    ...(stage === undefined ? [] : [sql`m.stage = any(${stage === 'MEMBER' ? ['FULL', 'PROBATIONARY'] : [stage]}::text[])`]),
+    ...(membership === undefined ? [] : [sql`m.membership = ${membership}`]),
+    ...(mobility === undefined ? [] : [sql`m.mobility = ${mobility}`]),
+  ]
+  // Elsewhere the size of the scope decides how the list is read.
+  if (asOf === undefined && (node.parentId === null || isCounty(node))) ctx.keepPlans()
+  const from = source(node, asOf)
+  const found = matches(typed)
+  const wheres = (found.length === 0 ? [sql`true`] : found).map((match) => sql.join([match, ...filters], sql` and `))
+  const after = afterKey === undefined ? sql`` : sql`and (${key}, m.id) > (${afterKey}, ${afterId}::uuid)`
+  const firsts = united(
+    wheres,
+    (where) => sql`select ${rowColumns}, ${key} as key from ${from} where ${where} ${after} order by ${key}, m.id limit ${limit + 1}`,
+  )
+  const isWhole = found.length === 0 && filters.length === 0 && asOf === undefined
+  const first = ctx.query(sql<StoredRow & { key: string }>`select * from (${firsts}) m order by key, id limit ${limit + 1}`)
+  const counted = isWhole ? undefined : countFound(ctx, from, wheres, found.length === 0 ? countedAtMost.filtered : countedAtMost.byName)
+  ctx.keepPlans()
+  const [rows, totals] = await Promise.all([first, counted ?? tally(ctx, scope)])
+  const { items, next } = pageBy(rows, limit, (last) => Buffer.from(`${last.key}~${last.id}`).toString('base64url'))
+  return { items: items.map(({ key: _key, ...row }) => presentRow(ctx, row)), next, ...totals }
+}
+
+/** SQL: the same question for each condition, one after another. */
+const united = (wheres: readonly RawBuilder<unknown>[], ask: (where: RawBuilder<unknown>) => RawBuilder<unknown>) =>
+  sql.join(
+    wheres.map((where) => sql`(${ask(where)})`),
+    sql` union all `,
+  )
+
+interface Totals {
+  total: number
+  full: number
+  counts: number
+  more: boolean
+}
+
+/** What is found is counted no further than this: nobody reads so many. Whoever gets so many for a name types another letter. */
+const countedAtMost = { byName: 200, filtered: 10_000 }
+
+function countFound(ctx: Context, from: RawBuilder<unknown>, wheres: readonly RawBuilder<unknown>[], most: number) {
+  const some = united(
+    wheres,
+    (where) => sql`select m.stage, m.membership, m.rights_suspended_until from ${from} where ${where} limit ${most + 1}`,
+  )
+  return ctx.get(sql<Totals>`
+    select least(count(*), ${most})::int as total, count(*) filter (where stage = 'FULL')::int as full,
+      count(*) filter (where ${isCounted})::int as counts, count(*) > ${most} as more
+    from (select * from (${some}) m limit ${most + 1}) m`)
+}
+
+/** Sums of the tallies inside a scope. Whose rights are suspended does not vote; they are few. */
+const tally = (ctx: Context, scope: Scope) =>
+  ctx.get(sql<Totals>`
+    select total, "full", "full" - suspended as counts, false as more from
+      (select coalesce(sum(all_members), 0)::int as total, coalesce(sum(full_members), 0)::int as "full" from members.tally t where ${scope.covers(sql`t.path`)}) sums,
+      (select count(*)::int as suspended from members.member m where ${scope.covers(sql`m.path`)} and stage = 'FULL' and membership = 'NORMAL' and rights_suspended_until >= platform.today()) s`)

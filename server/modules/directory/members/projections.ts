@@ -1,0 +1,64 @@
+/** Members follow their branch: when it moves, merges or splits, so do they. */
+import { findNode, followMove, namesOf, type OpenWork } from '#modules/directory/organisations'
+import { type Context, endPostsAt, type Event, movePostsAt, type Projection, sql, tell } from '#platform'
+import { transfer } from './transfer.ts'
+
+const text = (event: Event, key: string) => (typeof event.data[key] === 'string' ? event.data[key] : '')
+
+/** They go where the document says, from its day on. */
+async function follow(ctx: Context, event: Event, to: { id: string; path: string }, memberIds: string[] | null): Promise<void> {
+  const names = await namesOf(ctx, [event.nodeId, to.id])
+  const place = (id: string, path: string) => ({ id, path, county: event.county, name: names.get(id) ?? '' })
+  const move = { on: text(event, 'effectiveOn') || event.at.slice(0, 10), paper: memberIds === null ? '党组织合并' : '党组织拆分' }
+  await transfer(ctx, place(event.nodeId, event.path), place(to.id, to.path), memberIds, move)
+}
+
+/** Whoever held an office where there is nothing left to look after is told so; members go along to their new branch. */
+async function endOffices(ctx: Context, event: Event): Promise<void> {
+  const { nodeId } = event
+  // Guests go where their host goes.
+  if (event.type.endsWith('.merged')) await movePostsAt(ctx, 'GUEST', nodeId, text(event, 'into'))
+  const held = await endPostsAt(ctx, nodeId)
+  const name = (await findNode(ctx, nodeId))?.name ?? ''
+  const into = event.type.endsWith('.merged') ? await findNode(ctx, text(event, 'into')) : undefined
+  await tell(ctx, held, {
+    kind: 'members.officeEnded',
+    title: { zh: `${name}已经撤销`, en: `${name} has been dissolved` },
+    body: {
+      zh: `${into === undefined ? '' : `党员都转到${into.name}。`}您在那里的岗位随之结束；还没有确认的记录由上级党组织办完。`,
+      en: `${into === undefined ? '' : `Its members belong to ${into.name} now. `}Your post there ends with it; records that wait for confirmation are finished by the superior organisation.`,
+    },
+    because: { zh: `您在${name}有岗位。`, en: `You held a post at ${name}.` },
+    href: '/me',
+    once: `members.officeEnded:${nodeId}`,
+  })
+}
+
+const followed = ['moved', 'merged', 'split', 'dissolved'] as const
+
+export const followBranches: Projection = {
+  name: 'members.followBranches',
+  listens: followed.map((what) => `organisations.organisation.${what}`),
+  async apply(ctx, events) {
+    for (const event of events) {
+      if (event.type.endsWith('.moved')) await followMove(ctx, event, ['members.member', 'members.tally'])
+      else if (event.type.endsWith('.merged')) await follow(ctx, event, { id: text(event, 'into'), path: text(event, 'intoPath') }, null)
+      else if (event.type.endsWith('.split'))
+        await follow(ctx, event, { id: text(event, 'newId'), path: text(event, 'newPath') }, event.data.memberIds as string[])
+      if (event.type.endsWith('.merged') || event.type.endsWith('.dissolved')) await endOffices(ctx, event)
+    }
+  },
+  // What it keeps is a fact of the members, not a copy: reading the same events again moves nobody twice, so nothing is emptied.
+  async reset() {},
+}
+
+// A group holds nobody, so the thresholds do not see who is in it.
+export async function whoIsInGroup(ctx: Context, { id, county }: { id: string; county: string }): Promise<OpenWork> {
+  const { inGroup } = await ctx.get(sql<{ inGroup: number }>`
+    select count(*)::int as "inGroup" from members.member where county = ${county} and group_id = ${id} and membership in ('NORMAL', 'NONE')`)
+  const blocker = {
+    zh: `还有${inGroup}名党员编在这个党小组，请先为他们另选党小组。`,
+    en: `${inGroup} members are in this group; choose another group for them first.`,
+  }
+  return { effects: [], blockers: inGroup > 0 ? [blocker] : [] }
+}

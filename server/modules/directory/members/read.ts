@@ -1,0 +1,65 @@
+/** Reading members one at a time; every personal read is audited. */
+import type { z } from 'zod'
+import type { Member } from '#contract/directory/members'
+import { type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
+import { checkedIdentity } from './personal.ts'
+import { allColumns, present, presentRow, rowColumns, type Stored, type StoredRow } from './rows.ts'
+
+/** One member of this node or below. @throws DomainError NOT_FOUND */
+export async function get(ctx: Context, node: Node, memberId: string): Promise<z.output<typeof Member>> {
+  const row = await ctx.get(sql<Stored>`
+    select ${allColumns} from members.member m where m.id = ${memberId} and ${new Scope(node.path).covers(sql`m.path`)}`)
+  ctx.audit({ operation: 'members.getMember', county: row.county, subjectId: row.id, rows: 1 })
+  return present(ctx, row)
+}
+
+/** The caller's own record, or null. Row-level security lets a person through to themselves. */
+export async function getOwn(ctx: Context): Promise<z.output<typeof Member> | null> {
+  const id = ctx.account.subjectId
+  if (id === null) return null
+  const row = await ctx.find(sql<Stored>`select ${allColumns} from members.member m where m.id = ${id}`)
+  return row === undefined ? null : present(ctx, row)
+}
+
+/** Counties in which the caller's own record is kept, or was. */
+export async function ownCounties(ctx: Context): Promise<string[]> {
+  const own = await ctx.find(sql<{ counties: string[] }>`
+    select former_counties || county as counties from members.member where id = ${ctx.account.subjectId}`)
+  return own?.counties ?? []
+}
+
+/** Names on record of those of these members who are inside the scope, by id. */
+export async function namesOf(ctx: Context, ids: readonly string[], scope = ctx.scope): Promise<Map<string, string>> {
+  const rows = await ctx.query(sql<{ id: string; name: string }>`
+    select m.id, m.name from members.member m where m.id = any(${ids}::uuid[]) and ${scope.covers(sql`m.path`)}`)
+  return new Map(rows.map(({ id, name }) => [id, name]))
+}
+
+/** Exact search by identity number or phone inside the caller's scope. */
+export async function findExactly(
+  ctx: Context,
+  services: Services,
+  by: { identityNumber?: string | undefined; phone?: string | undefined },
+) {
+  if ((by.identityNumber === undefined) === (by.phone === undefined)) {
+    throw new DomainError('INVALID', { fields: [{ path: 'body', message: '请填写身份证号或手机号其中一项。' }] })
+  }
+  const condition =
+    by.identityNumber === undefined
+      ? sql`m.phone_hash = any(${services.secrets.lookups('phone', by.phone ?? '')}::bytea[])`
+      : sql`m.identity_hash = any(${services.secrets.lookups('identity', checkedIdentity(by.identityNumber))}::bytea[])`
+  const rows = await ctx.query(
+    sql<StoredRow>`select ${rowColumns} from members.member m where ${condition} and ${ctx.scope.covers(sql`m.path`)} limit 5`,
+  )
+  for (const row of rows) ctx.audit({ operation: 'members.findMember', county: row.county, subjectId: row.id, rows: 1 })
+  return { items: rows.map((row) => presentRow(ctx, row)) }
+}
+
+/** The full numbers, still sealed. The purpose is in the audit row. @param operation as it stands there @throws DomainError NOT_FOUND */
+export async function sealedOf(ctx: Context, node: Node, memberId: string, operation: string) {
+  const { county, ...sealed } = await ctx.get(sql<{ county: string; identity: Buffer; phone: Buffer | null }>`
+    select county, coalesce(former_sealed, identity_sealed) as identity, phone_sealed as phone from members.member m
+    where m.id = ${memberId} and ${new Scope(node.path).covers(sql`m.path`)}`)
+  ctx.audit({ operation, county, subjectId: memberId, rows: 1 })
+  return sealed
+}

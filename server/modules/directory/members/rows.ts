@@ -1,0 +1,47 @@
+/** From table rows to what the contract promises. */
+import type { z } from 'zod'
+import type { Member, MemberRow } from '#contract/directory/members'
+import { nameOf, rolesOf } from '#modules/directory/organisations'
+import { type Context, sql } from '#platform'
+import { dayOf } from '#rules'
+import { lastElsewhere } from './affiliation.ts'
+import { listMonthOnly, type MonthOnly } from './monthOnly.ts'
+import { countsInVote } from './rights.ts'
+
+export type Stored = Omit<z.output<typeof Member>, 'counts' | 'monthOnlyDates'> & { monthOnly: MonthOnly }
+export type StoredRow = Omit<z.output<typeof MemberRow>, 'counts' | 'monthOnlyDates'> & Pick<Stored, 'rightsSuspendedUntil' | 'monthOnly'>
+
+export const rowColumns = sql`m.id, m.county, m.organisation_id, m.group_id, m.name, m.gender, m.stage, m.membership,
+  m.contact, m.mobility, m.joined_on, m.month_only, m.phone_masked, m.rights_suspended_until,
+  ${nameOf(sql`m.organisation_id`)} as "organisationName", ${rolesOf(sql`m.organisation_id`, sql`m.id`)} as seats`
+
+/** Of whoever else has the number only those are told whom the reader may see: row-level security keeps the rest of `members.member` away. */
+export const allColumns = sql`${rowColumns}, m.ethnicity, m.born_on, m.education, m.full_member_on, m.work, m.landline,
+  m.address, m.lost_contact_since, m.flow_destination, m.identity_masked, m.version,
+  (select coalesce(jsonb_agg(jsonb_build_object('on', c.on_day, 'kind', c.kind, 'paper', c.paper) order by c.on_day, c.place), '[]') from members.change c
+    where c.county = m.county and c.member_id = m.id) as changes,
+  case when exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null) then 'OPEN'
+    when m.stage not in ('FULL', 'PROBATIONARY') or m.membership <> 'NORMAL' then null when m.phone_hash is null then 'NO_NUMBER'
+    when exists (select from platform.account a where a.phone_hash = m.phone_hash and (exists (select from members.member o where o.id = a.subject_id)
+      or exists (select from platform.post p where p.account_id = a.id and p.node_id = m.organisation_id))) then 'NUMBER_SHARED'
+    else 'READY' end as "signIn",
+  (select min(a.valid_from) from members.affiliation a where a.county = m.county and a.member_id = m.id and a.organisation_id = m.organisation_id
+    and a.valid_from >= ${lastElsewhere(sql`m.county`, sql`m.id`, sql`m.organisation_id`)}
+    and exists (select from members.affiliation o where o.county = m.county and o.member_id = m.id and o.valid_to is null)) as "branchSince"`
+
+function withPrecision<Row extends StoredRow>({ monthOnly, ...row }: Row) {
+  const monthOnlyDates = listMonthOnly(row, monthOnly)
+  return { ...row, ...(monthOnlyDates.length > 0 && { monthOnlyDates }) }
+}
+
+/** Adds whether the member counts in a vote today. */
+export const present = (ctx: Context, row: Stored): z.output<typeof Member> => ({
+  ...withPrecision(row),
+  counts: countsInVote(row, dayOf(ctx.now)),
+})
+
+/** A list row keeps only what a list shows. */
+export function presentRow(ctx: Context, row: StoredRow): z.output<typeof MemberRow> {
+  const { rightsSuspendedUntil, ...shown } = withPrecision(row)
+  return { ...shown, counts: countsInVote({ ...shown, rightsSuspendedUntil }, dayOf(ctx.now)) }
+}

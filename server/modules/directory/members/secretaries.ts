@@ -1,0 +1,39 @@
+/** A branch without a secretary: whoever looks after it is asked for one, until there is one. Source: ORG-NO-COMMITTEE. */
+import { findNode, findTerm, touchedBy, whoElse } from '#modules/directory/organisations'
+import { type Context, type Projection, sql, takeBack, tell } from '#platform'
+import { dayOf, lacksSecretary } from '#rules'
+import { memberCounts } from './roster.ts'
+
+export const seekSecretaries: Projection = {
+  name: 'members.seekSecretaries',
+  listens: [
+    'organisations.organisation.termSet',
+    'organisations.organisation.seatsEnded',
+    'organisations.organisation.merged',
+    'organisations.organisation.dissolved',
+    'members.member.transferred',
+  ],
+  async apply(ctx, events) {
+    for (const id of touchedBy(events)) await seek(ctx, id)
+  },
+  // What was asked for stays asked for.
+  async reset() {},
+}
+
+async function seek(ctx: Context, id: string): Promise<void> {
+  const branch = await findNode(ctx, id)
+  if (branch === undefined) return
+  const once = `members.toSeat:${id}`
+  const counts = await memberCounts(ctx, sql`select ${branch.county}::text, ${id}::uuid`)
+  const today = dayOf(ctx.now)
+  const term = await findTerm(ctx, id, today)
+  if (branch.ended || !lacksSecretary({ kind: branch.kind, term }, counts, { on: today, at: branch.county })) return takeBack(ctx, [once])
+  await tell(ctx, await whoElse(ctx, branch, 'change:organisation', { accounts: [] }), {
+    kind: 'members.toSeat',
+    title: { zh: `${branch.name}没有书记`, en: `${branch.name} has no secretary` },
+    body: { zh: '请安排选举或者指定书记，再登记届次和班子。', en: 'Have one elected or appointed, then enter the term of office.' },
+    because: { zh: `您负责${branch.name}的设置。`, en: `You answer for how ${branch.name} is set up.` },
+    href: `/console/o/${id}/changes?new=TERM`,
+    once,
+  })
+}

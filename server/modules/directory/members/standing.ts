@@ -1,0 +1,214 @@
+/** Who is a member, what the superior must agree to before a record changes, and the posts that go with a membership. Source: 党章 Art.4, 7, 9. */
+import { putMember } from '#contract/directory/members'
+import type { BodyOf, Operation } from '#contract/operation'
+import { apart, holds, ofMembership, type Role, roles } from '#contract/roles'
+import { maskedNumberValues, smsContent } from '#contract/administration/smsTemplates'
+import {
+  type Context,
+  DomainError,
+  endPosts,
+  mustAgree,
+  type Node,
+  type Post,
+  Scope,
+  type Sentence,
+  type Services,
+  sql,
+  tell,
+  wrong,
+} from '#platform'
+import { endSeats } from '#modules/directory/organisations'
+import { dayOf, maskPhone } from '#rules'
+
+type Axes = Pick<BodyOf<typeof putMember>, 'membership' | 'stage'>
+
+/** The record before a change, as whoever agrees to it must see it. */
+export interface OnRecord extends Axes {
+  name: string
+  identityMasked: string
+}
+/** SQL: columns of members.member. */
+export const onRecord = sql`name, identity_masked, stage, membership`
+
+/** Both say it: whoever writes down that somebody has left does not always change both. */
+export const isMember = ({ membership, stage }: Axes): boolean => membership === 'NORMAL' && (stage === 'FULL' || stage === 'PROBATIONARY')
+/** Does the branch keep them in its file? Those who want to join too; nobody whose membership is suspended or over, whichever of the two says so. */
+export const isInFile = (axes: Axes): boolean =>
+  isMember(axes) ||
+  (axes.stage !== 'FORMER' && axes.stage !== 'FULL' && axes.stage !== 'PROBATIONARY' && ['NORMAL', 'NONE'].includes(axes.membership))
+
+/** Whoever signs in as this member, with how many accounts ever, and what they may do there. */
+export interface Person {
+  accounts: readonly string[]
+  posts: readonly Post[]
+}
+
+export async function findPerson(ctx: Context, { identity }: Services, memberId: string): Promise<Person> {
+  const rows = await ctx.query(
+    sql<{ id: string }>`select id from platform.account where subject_id = ${memberId} and closed_at is null order by id`,
+  )
+  const accounts = rows.map(({ id }) => id)
+  return { accounts, posts: (await Promise.all(accounts.map((id) => identity.posts(ctx, id)))).flat() }
+}
+
+/** Another identity number, or another name for a seat, makes the record another person's. @throws DomainError AGREEMENT_NEEDED */
+export async function agreeOnPerson(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  memberId: string,
+  before: OnRecord,
+  body: BodyOf<typeof putMember>,
+  { identityMasked, phoneMasked }: { identityMasked: string; phoneMasked: string },
+  { accounts }: Person,
+): Promise<void> {
+  const what = {
+    zh: `改为${body.name}，身份证号${identityMasked}，手机号${phoneMasked === '' ? '未填' : phoneMasked}`,
+    en: `becomes ${body.name}, identity number ${identityMasked}, telephone ${phoneMasked === '' ? 'not given' : phoneMasked}`,
+  }
+  await superiorAgrees(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
+}
+
+/** With the number on record the member signs in: another one lets somebody else in, if it is wrong. @throws DomainError AGREEMENT_NEEDED */
+export async function agreeOnPhone(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  memberId: string,
+  before: OnRecord,
+  body: BodyOf<typeof putMember>,
+  { accounts, posts }: Person,
+): Promise<void> {
+  // Whoever gets the account gets every office with it.
+  const beyond = officeBeyond(ctx, branch, posts)
+  if (beyond !== undefined) {
+    const zh = `此人还担任${beyond.node.name}的${roles[beyond.role].zh}，登录的号码不能由支部改。请先由安全管理员结束那个岗位，再用新号码授予。`
+    const en = `This person is also ${roles[beyond.role].en.toLowerCase()} at ${beyond.node.name}, so a branch cannot change the number they sign in with. Ask the security administrator to end that post and give it to the new number.`
+    throw wrong('ASK_SUPERIOR', 'body.phone', zh, en)
+  }
+  const phone = maskPhone(body.phone)
+  const what = {
+    zh: `以后用手机号${phone}登录，原来的号码不再有效`,
+    en: `signs in with ${phone} from now on, and no more with the number before`,
+  }
+  await superiorAgrees(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
+}
+
+/** The new number is the only way in: whoever had the old one may not have been its owner. Both are told, in case it was. */
+export async function moveAccount(ctx: Context, { identity, outgoing, forget }: Services, accountId: string, phone: string): Promise<void> {
+  const content = smsContent('PHONE_MOVED', maskedNumberValues(phone))
+  await outgoing.write(ctx, accountId, await identity.phoneOf(ctx, accountId), content, 86_400)
+  await identity.movePhone(ctx, accountId, phone)
+  await identity.shutOut(ctx, accountId)
+  ctx.after(() => forget(accountId))
+  await tell(ctx, [accountId], {
+    kind: 'members.phone',
+    title: { zh: `您以后用${maskPhone(phone)}登录`, en: `You sign in with ${maskPhone(phone)} from now on` },
+    body: {
+      zh: `由${ctx.account.name}按您在支部的登记更改。如果不对，请马上告诉支部书记。`,
+      en: `Changed by ${ctx.account.name}, as your branch has it on record. If it is wrong, tell the secretary at once.`,
+    },
+    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    href: '/me',
+    once: `members.phone:${ctx.now.toISOString()}`,
+  })
+}
+
+interface Change {
+  operation: Operation
+  memberId: string
+  body: unknown
+  what: Sentence
+  accounts: readonly string[]
+}
+
+/** @throws DomainError AGREEMENT_NEEDED */
+export async function superiorAgrees(
+  ctx: Context,
+  services: Services,
+  { id, path, county, name }: Node,
+  before: Pick<OnRecord, 'name' | 'identityMasked'>,
+  { operation, memberId, body, what, accounts }: Change,
+): Promise<void> {
+  await mustAgree(ctx, services, {
+    operation,
+    needs: 'change:organisation',
+    node: { id, path, county },
+    about: {
+      zh: `${name}的${before.name}（${before.identityMasked}）：${what.zh}。请对照批准文件。`,
+      en: `${before.name} (${before.identityMasked}) of ${name}: ${what.en}. Compare the document that approves it.`,
+    },
+    asked: { params: { organisationId: id, memberId }, body },
+    concerns: accounts,
+  })
+}
+
+const tellLeft = (ctx: Context, branch: Node, accounts: readonly string[]): Promise<unknown> =>
+  tell(ctx, accounts, {
+    kind: 'members.left',
+    title: { zh: '您的党籍状态有变化', en: 'Your membership has changed' },
+    body: {
+      zh: `${branch.name}登记您不再是党员，您的岗位随之结束。如有异议，请向上级党组织提出。`,
+      en: `${branch.name} has recorded that you are no member any more; your posts end with it. If you disagree, turn to the superior organisation.`,
+    },
+    because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+    href: '/me',
+    once: `members.left:${dayOf(ctx.now)}`,
+  })
+
+/**
+ * Whoever is no member any more holds no post and no seat any more, from this moment; whoever is one, or one again, reads the life of the own branch.
+ * Source: 党章 Art.4 (rights of members).
+ */
+export async function settlePosts(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  memberId: string,
+  input: Axes,
+  { accounts, posts }: Person,
+  isTold = true,
+): Promise<void> {
+  if (!isMember(input)) await endSeats(ctx, [memberId], branch.path, null, dayOf(ctx.now))
+  const [first] = accounts
+  if (first === undefined) return
+  ctx.after(() => {
+    for (const id of accounts) services.forget(id)
+  })
+  if (!isMember(input)) {
+    if (isTold && posts.length > 0) await tellLeft(ctx, branch, accounts)
+    return endPosts(ctx, [memberId])
+  }
+  if (posts.some(({ role }) => role === 'MEMBER')) return
+  await services.identity.putPost(ctx, { accountId: first, role: 'MEMBER', nodeId: branch.id })
+}
+
+/** May the holder of one post end another inside their scope? Below the own place everybody but the 三员. */
+export const endsBelow = (own: Post, role: Role, nodeId: string): boolean => !apart.includes(role) && nodeId !== own.node.id
+
+/** Does it end with the membership, whoever writes that down? */
+const goesAlong = ({ role, node }: Post, branch: Node): boolean => ofMembership.includes(role) || new Scope(branch.path).contains(node.path)
+
+/** A branch does not take its superiors out of office, nor those who guard the platform: who gave such a post ends it first. */
+const mayEnd = ({ post, scope }: Context, { role, node }: Post): boolean =>
+  holds(post.role, 'end:post') && scope.contains(node.path) && endsBelow(post, role, node.id)
+
+/** A post that neither ends with the membership nor may be ended by whoever asks: the branch has no say in it. */
+const officeBeyond = (ctx: Context, branch: Node, posts: readonly Post[]): Post | undefined =>
+  posts.find((post) => !goesAlong(post, branch) && !mayEnd(ctx, post))
+
+const askSuperior = ({ role, node }: Post) =>
+  new DomainError('ASK_SUPERIOR', {
+    status: 409,
+    sentence: {
+      zh: `此人还担任${node.name}的${roles[role].zh}。请先由${apart.includes(role) ? '安全管理员' : '上级党组织'}结束这个岗位，再改党籍状态。`,
+      en: `This person is also ${roles[role].en.toLowerCase()} at ${node.name}. Ask the ${apart.includes(role) ? 'security administrator' : 'superior organisation'} to end that post first.`,
+    },
+    fields: [{ path: 'body.membership', message: '先结束岗位 / end the post first' }],
+  })
+
+/** @throws DomainError ASK_SUPERIOR when they hold an office that does not end with the membership */
+export function refuseOffices(ctx: Context, branch: Node, { posts }: Person): void {
+  const elsewhere = officeBeyond(ctx, branch, posts)
+  if (elsewhere !== undefined) throw askSuperior(elsewhere)
+}

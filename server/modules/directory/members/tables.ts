@@ -1,0 +1,27 @@
+import { memberChanges, contacts, genders, memberships, mobilities, stages } from '#contract/directory/members'
+import type { Placement } from '#platform'
+
+export const tables: Placement[] = [
+  {
+    table: 'members.member',
+    master: 'extranet',
+    placement: 'distributed',
+    by: 'county',
+    values: { gender: genders, stage: stages, membership: memberships, contact: contacts, mobility: mobilities },
+    sealed: [
+      { column: 'identity_sealed', hash: { column: 'identity_hash', kind: 'identity' } },
+      { column: 'former_sealed' },
+      { column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } },
+    ],
+  },
+  {
+    table: 'members.affiliation',
+    master: 'extranet',
+    placement: 'distributed',
+    by: 'county',
+    open: 'ids only, read beside members.member',
+  },
+  { table: 'members.change', placement: 'distributed', by: 'county', values: { kind: memberChanges } },
+  { table: 'members.rest', placement: 'distributed', by: 'county' },
+  { table: 'members.tally', master: 'extranet', placement: 'distributed', by: 'county', open: 'no persons' },
+]

@@ -1,0 +1,225 @@
+/** Given a township with two branches: a member goes from one to the other, and everything that belongs to the person or to the branch follows. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { me } from '#contract/portal/identity'
+import { getGathering, notifyGathering, putGathering } from '#contract/party-life/meetings'
+import { getMember, getMyMember, listMembers, putMember, transferMember } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import { getOrganisation, putChange } from '#contract/directory/organisations'
+import { listPosts } from '#contract/portal/posts'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { rosterOf } from '#modules/directory/members'
+import { sql } from '#platform'
+import { addDays, addMonths, dayOf } from '#rules'
+import { foundGroup } from '../../../test/group.ts'
+import { memberBody } from '../../../test/membership.ts'
+
+let place: OpenTestHouse
+let town: Person
+let people: string[]
+const today = dayOf(new Date())
+const [old, next] = ['甲村党支部', '乙村党支部']
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  people = await place.addMembers(old, 7)
+  await place.addMembers(next, 3)
+})
+afterAll(() => place.close())
+
+const id = (name: string) => place.node(name).id
+const going = (memberId: string, branch: string, since = today) => ({
+  params: { organisationId: id('甲镇党委'), memberId },
+  body: { branchId: id(branch), since },
+})
+const told = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
+const counted = async (branch: string) => (await town.call(listMembers, { params: { organisationId: id(branch) } })).total
+
+/** Registers who leads a branch. */
+const seat = (branch: string, memberId: string) =>
+  town.call(putChange, {
+    params: { organisationId: id(branch), changeId: randomUUID() },
+    body: {
+      documentNo: '甲党发〔2026〕7号',
+      decidedOn: addDays(today, -30),
+      effectiveOn: addDays(today, -30),
+      change: {
+        kind: 'TERM',
+        term: {
+          seq: 1,
+          startOn: addDays(today, -30),
+          nominalEndOn: addMonths(today, 60),
+          extendedTo: null,
+          seats: [{ role: '书记', memberId, name: '-', from: addDays(today, -30), until: null, source: 'ELECTED' }],
+        },
+      },
+    },
+  })
+
+describe('a member goes to another branch', () => {
+  // Was: nothing in the product moved a member who stayed near; a new branch remained empty.
+  test('by the superior of both: file, counts, rolls, posts and both branches follow', async () => {
+    const [memberId = ''] = people
+    const member = await place.signIn('MEMBER', old, { memberId, name: '白世志' })
+    const [left, came] = [await place.signIn('BRANCH_SECRETARY', old), await place.signIn('BRANCH_SECRETARY', next)]
+    const gatherings = { [old]: randomUUID(), [next]: randomUUID() }
+    for (const [branch, secretary] of [
+      [old, left],
+      [next, came],
+    ] as const) {
+      const params = { organisationId: id(branch), gatheringId: gatherings[branch] ?? '' }
+      const plannedStart = new Date(Date.now() + 3 * 86_400_000).toISOString()
+      const segments = [{ id: randomUUID(), kind: 'THEME_DAY' as const }]
+      await secretary.call(putGathering, { params, body: { title: '主题党日', segments, mode: 'ONSITE', plannedStart } })
+      await secretary.call(notifyGathering, { params })
+    }
+    const expected = async (branch: string) => {
+      const params = { organisationId: id(branch), gatheringId: gatherings[branch] ?? '' }
+      return (await town.call(getGathering, { params })).roster.some((row) => row.memberId === memberId)
+    }
+    const before = [await counted(old), await counted(next)] as const
+    await place.catchUp()
+    expect([await expected(old), await expected(next)]).toEqual([true, false])
+
+    expect(await town.call(transferMember, going(memberId, next))).toMatchObject({ organisationId: id(next), branchSince: today })
+    expect(await town.call(transferMember, going(memberId, next))).toMatchObject({ organisationId: id(next), version: 2 })
+    await place.catchUp()
+
+    expect([await counted(old), await counted(next)]).toEqual([before[0] - 1, before[1] + 1])
+    expect([await expected(old), await expected(next)]).toEqual([false, true])
+    expect(await told(member)).toContain(`您的组织关系转到了${next}`)
+    expect(await told(left)).toContain(`1名党员转出${old}`)
+    expect(await told(came)).toContain(`1名党员转入${next}`)
+    // Was: a member of the new branch “since” two years before it was founded.
+    const { items } = await town.call(listPosts, { params: { organisationId: id(next) } })
+    expect(items.find(({ personName }) => personName === '白世志')).toMatchObject({ role: 'MEMBER', from: today })
+    const asOf = addDays(today, -1)
+    const then = await town.call(listMembers, { params: { organisationId: id(next) }, query: { asOf } })
+    expect(then.items.some((row) => row.id === memberId)).toBe(false)
+  })
+
+  // Was: a post that had ended was to begin after its end, and whoever had once been suspended could not be moved, nor their branch merged.
+  test('posts that had ended stay behind; whoever leads a group of the old branch leads it no more', async () => {
+    const [, , , memberId = ''] = people
+    const group = await foundGroup(place, place.node(old), '甲村第一党小组')
+    const member = await place.signIn('MEMBER', old, { memberId, name: '黄开才' })
+    const posts = () =>
+      place.inside((ctx) =>
+        ctx.query(sql<{ role: string; nodeId: string; ended: boolean }>`
+          select p.role, p.node_id as "nodeId", coalesce(p.until_day < platform.today(), false) as ended from platform.post p
+          join platform.account a on a.id = p.account_id where a.subject_id = ${memberId} order by p.role, p.from_day`),
+      )
+    const add = (role: 'MEMBER' | 'GROUP_LEADER', nodeId: string, from: string, until: string | null) =>
+      place.inside((ctx) =>
+        place.house.services.identity.putPost(ctx, {
+          id: randomUUID(),
+          accountId: member.accountId,
+          role,
+          nodeId,
+          from,
+          until,
+          grantedBy: null,
+        }),
+      )
+    await add('MEMBER', id(old), '2020-01-01', '2020-12-31')
+    await add('GROUP_LEADER', group.id, '2021-01-01', null)
+    await town.call(transferMember, going(memberId, next))
+    expect(await posts()).toEqual([
+      { role: 'GROUP_LEADER', nodeId: group.id, ended: true },
+      { role: 'MEMBER', nodeId: id(old), ended: true },
+      { role: 'MEMBER', nodeId: id(next), ended: false },
+    ])
+  })
+
+  test('not by a branch, not out of reach, not into a committee, not before they came and not in the future', async () => {
+    const [, memberId = ''] = people
+    const secretary = await place.signIn('BRANCH_SECRETARY', old)
+    expect(await secretary.refusal(transferMember, going(memberId, next))).toMatchObject({ status: 403 })
+    expect(await town.refusal(transferMember, going(memberId, '丙村党支部'))).toMatchObject({ status: 404 })
+    expect(await town.refusal(transferMember, going(memberId, '甲镇党委'))).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
+    for (const since of [addDays(today, 1), addDays(today, -1)])
+      expect(await town.refusal(transferMember, going(memberId, next, since))).toMatchObject({ fields: [{ path: 'body.since' }] })
+    expect(await town.call(getMember, { params: { organisationId: id(old), memberId } })).toMatchObject({ version: 1 })
+  })
+
+  // Was: “ask the superior organisation”, said to the superior of both.
+  test('whoever registers them again, and looks after both branches, is told where they are', async () => {
+    const memberId = randomUUID()
+    const body = memberBody({ name: '陶正学' })
+    await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
+    const again = { params: { organisationId: id(next), memberId: randomUUID() }, body }
+    expect((await town.refusal(putMember, again)).detail).toContain(`${old}的陶正学`)
+    const other = await place.signIn('BRANCH_SECRETARY', next)
+    expect((await other.refusal(putMember, again)).detail).not.toContain('陶正学')
+  })
+})
+
+describe('a member goes to another county', () => {
+  const far = '丙村党支部'
+
+  test('keeps id and account, has one living record, stays on past rosters, and may come back', async () => {
+    const memberId = randomUUID()
+    const body = memberBody({ name: '罗远行', branchSince: addDays(today, -400), phone: '10000007001', address: '甲村一组' })
+    await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
+    const member = await place.signIn('MEMBER', old, { memberId, name: '罗远行' })
+    const [province, left] = [await place.signIn('ORG_DEPARTMENT', '省委'), await place.signIn('BRANCH_SECRETARY', old)]
+    const came = await place.signIn('BRANCH_SECRETARY', far)
+    const to = (branch: string, since: string) =>
+      province.call(transferMember, { params: { organisationId: id('省委'), memberId }, body: { branchId: id(branch), since } })
+    const listed = async (who: Person, branch: string, asOf?: string) =>
+      (await who.call(listMembers, { params: { organisationId: id(branch) }, query: { asOf, q: '罗远' } })).items.map((row) => row.name)
+    await left.call(getMember, { params: { organisationId: id(old), memberId } })
+    const before = await counted(old)
+
+    expect(await to(far, addDays(today, -10))).toMatchObject({ id: memberId, county: '530602', address: '甲村一组' })
+    expect(await counted(old)).toBe(before - 1)
+    expect(await member.call(getMyMember)).toMatchObject({ organisationId: id(far), branchSince: addDays(today, -10) })
+    expect((await member.call(me)).posts).toMatchObject([{ role: 'MEMBER', organisationId: id(far) }])
+    expect(await left.refusal(getMember, { params: { organisationId: id(old), memberId } })).toMatchObject({ status: 404 })
+    const [earlier, later] = [addDays(today, -11), addDays(today, -10)]
+    expect([await listed(left, old), await listed(left, old, later), await listed(left, old, earlier)]).toEqual([[], [], ['罗远行']])
+    expect([await listed(came, far), await listed(came, far, earlier)]).toEqual([['罗远行'], []])
+    for (const asOf of [undefined, earlier, later]) expect(await listed(province, '省委', asOf)).toEqual(['罗远行'])
+    const roster = await place.inside((ctx) => rosterOf(ctx, place.node(old), { day: earlier }))
+    expect(roster).toContainEqual(expect.objectContaining({ name: '罗远行', hasVote: true }))
+    // Neither number nor id can be registered again where they were.
+    const again = (as: string, more = body) => left.refusal(putMember, { params: { organisationId: id(old), memberId: as }, body: more })
+    expect(await again(randomUUID())).toMatchObject({ code: 'IDENTITY_NUMBER_TAKEN' })
+    expect(await again(memberId, memberBody())).toMatchObject({ code: 'ID_TAKEN' })
+
+    expect(await to(next, addDays(today, -5))).toMatchObject({ county: '532530', organisationId: id(next), address: '甲村一组' })
+    expect(await listed(came, far, later)).toEqual(['罗远行'])
+    const ledger = await place.inside((ctx) =>
+      ctx.query(sql<{ line: string }>`
+        select concat_ws(' ', county, kind, gain, platform.today() - on_day) as line from members.change where member_id = ${memberId} order by place`),
+    )
+    expect(ledger.map(({ line }) => line)).toEqual([
+      '532530 REGISTERED 1 400',
+      '532530 MOVED_OUT -1 10',
+      '530602 MOVED_IN 1 10',
+      '530602 MOVED_OUT -1 5',
+      '532530 MOVED_IN 1 5',
+    ])
+  })
+})
+
+describe('a secretary who goes', () => {
+  // Was: the page of the branch went on naming her, and found nothing to mend.
+  test('leaves the seat: the branch has no secretary today, had one yesterday, and must have another', async () => {
+    const [, , memberId = ''] = people
+    await seat(old, memberId)
+    const branch = async (asOf?: string) => town.call(getOrganisation, { params: { organisationId: id(old) }, query: { asOf } })
+    expect((await branch()).findings.map(({ ruleId }) => ruleId)).not.toContain('ORG-NO-COMMITTEE')
+    await town.call(transferMember, going(memberId, next))
+    await place.catchUp()
+    expect(await told(town)).toContain(`${old}没有书记`)
+    const now = await branch()
+    expect(now.term?.seats).toEqual([])
+    expect(now.findings.map(({ sentence }) => sentence.zh).join()).toContain('现在没有书记')
+    expect((await branch(addDays(today, -1))).term?.seats).toMatchObject([{ role: '书记', memberId }])
+    await seat(old, people[1] ?? '')
+    await place.catchUp()
+    expect(await told(town)).not.toContain(`${old}没有书记`)
+  })
+})

@@ -1,0 +1,240 @@
+/**
+ * 组织关系转接: members come to another branch, in whatever county (docs/adr/0035). What they may read goes along; the group, the offices and the seats stay, because they
+ * belong to the branch. Whoever goes is told, and so are both branches.
+ */
+import { randomUUID } from 'node:crypto'
+import type { transferMember } from '#contract/directory/members'
+import type { BodyOf } from '#contract/operation'
+import type { Role } from '#contract/roles'
+import { directlyBelow, endSeats, findNode } from '#modules/directory/organisations'
+import {
+  type Context,
+  DomainError,
+  endPosts,
+  holdersOf,
+  movePosts,
+  type Node,
+  notify,
+  type Sentence,
+  type Services,
+  sql,
+  wrong,
+} from '#platform'
+import { dayOf } from '#rules'
+import { noteChange } from './ledger.ts'
+import { findPerson, refuseOffices } from './standing.ts'
+import { recount } from './tallies.ts'
+import { holdsMembers, holdsNone } from './write.ts'
+
+type Branch = Pick<Node, 'id' | 'path' | 'county' | 'name'>
+interface Leaving {
+  id: string
+  name: string
+  accountId: string | null
+  /** 1 for whoever is counted as a member. */
+  gain: number
+  /** False for whoever is suspended, or no member any more: only their record goes along. */
+  isInFile: boolean
+  on: string
+}
+
+/** Offices of a branch, held by those whom it elected. */
+const ofBranch: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER']
+
+interface Move {
+  /** The first day in the new branch, Asia/Shanghai. Nobody leaves before they came: for them it is the day of their coming. */
+  on: string
+  /** Title or number of the paper that decided it. */
+  paper?: string
+  /** They went to where they live or work, so they are not away any more. */
+  settles?: true
+}
+
+/**
+ * Work in the walls of a branch that the caller may not reach: a move has two ends, and whoever completes it stands at one. The caller must have been
+ * allowed it by something else, such as a step of a case.
+ */
+export function atBranch<T>(ctx: Context, branch: Branch, work: (there: Context) => Promise<T>): Promise<T> {
+  const { post } = ctx.caller
+  if (post === null || ctx.scope.contains(branch.path)) return work(ctx)
+  return ctx.as({ ...ctx.caller, post: { ...post, node: { ...post.node, ...branch } } }, work)
+}
+
+/** What is being decided about a member is known to a module that stands above. */
+let undecided: ((ctx: Context, county: string, memberId: string) => Promise<void>) | undefined
+export function provideUndecided(provided: typeof undecided): void {
+  undecided = provided
+}
+
+/** Asked before one member moves; a merger or a split waits for nobody. @throws DomainError WRONG_STATE */
+export const mustBeFreeToGo = (ctx: Context, from: Branch, memberId: string): Promise<void> =>
+  atBranch(ctx, from, async (there) => undecided?.(there, from.county, memberId))
+
+/** Ends their time in a branch, with its offices and seats, and hands their records on. @param to null: outside the province */
+async function leave(ctx: Context, from: Branch, to: Branch | null, memberIds: readonly string[] | null, move: Move): Promise<Leaving[]> {
+  const { county } = from
+  const { on: day, paper = '', settles = false } = move
+  const chosen = memberIds === null ? sql`` : sql`and m.id = any(${memberIds}::uuid[])`
+  const held = await ctx.query(sql<{ id: string }>`
+    select id from members.member m where m.county = ${county} and m.organisation_id = ${from.id} ${chosen} order by id for update`)
+  const ids = held.map(({ id }) => id)
+  if (ids.length === 0) return []
+  const its = sql`county = m.county and member_id = m.id`
+  const people = await ctx.query(sql<Leaving>`
+    select m.id, m.name, (m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL')::int as gain,
+      (select a.id from platform.account a where a.subject_id = m.id and a.closed_at is null limit 1) as "accountId",
+      exists (select from members.affiliation where ${its} and valid_to is null) as "isInFile",
+      greatest(${day}::date, (select max(valid_from) from members.affiliation where ${its}),
+        (select max(on_day) from members.change where ${its} and gain <> 0)) as "on"
+    from members.member m where m.county = ${county} and m.id = any(${ids}::uuid[]) order by m.pinyin, m.id`)
+  await ctx.query(sql`
+    update members.affiliation a set valid_to = p.day from ${daysOf(people)} where a.county = ${county} and a.member_id = p.id and a.valid_to is null`)
+  for (const { id: memberId, on, gain } of people.filter(({ isInFile }) => isInFile))
+    await noteChange(ctx, { county, memberId, organisationId: from.id, on, kind: 'MOVED_OUT', gain: -gain, otherId: to?.id ?? null, paper })
+  await ctx.query(
+    sql`select members.rehome(${county}, ${ids}::uuid[], ${to?.county ?? null}, ${to?.id ?? null}, ${to?.path ?? null}, ${day})`,
+  )
+  if (memberIds !== null) {
+    // Whoever leads a group stands at the group.
+    const groups = await ctx.query(sql<{ id: string }>`select o.id from (${directlyBelow([from.id])}) o where o.kind = 'GROUP'`)
+    for (const nodeId of [from.id, ...groups.map(({ id }) => id)]) await endPosts(ctx, ids, { roles: ofBranch, nodeId })
+  }
+  await endSeats(ctx, ids, from.path, to?.path ?? null, day)
+  await recount(ctx, county, from.id, from.path)
+  const at = to ?? from
+  for (const { id: subjectId, on } of people) {
+    const data = { from: from.id, fromCounty: county, on, outside: to === null, settles: settles || to?.county !== county }
+    ctx.emit({ type: 'members.member.transferred', county: at.county, nodeId: at.id, path: at.path, subjectId, data })
+  }
+  return people
+}
+
+/** SQL: a relation `p` of these people and their days. */
+const daysOf = (people: readonly Leaving[]) =>
+  sql`unnest(${people.map(({ id }) => id)}::uuid[], ${people.map(({ on }) => on)}::date[]) as p(id, day)`
+
+/**
+ * From this day on these members belong to another branch, in whatever county; their time in the old one stays known. Whoever is signed in is to be known anew.
+ * @param memberIds null: all of them, because the branch has ended
+ * @returns how many belonged to `from`, and have moved
+ */
+export async function transfer(ctx: Context, from: Branch, to: Branch, memberIds: readonly string[] | null, move: Move): Promise<number> {
+  const people = await atBranch(ctx, from, (there) => leave(there, from, to, memberIds, move))
+  const { county, id: organisationId } = to
+  const kept = people.filter(({ isInFile }) => isInFile)
+  await ctx.query(sql`
+    insert into members.affiliation (county, member_id, organisation_id, valid_from, said) select ${county}, id, ${to.id}, day, true from ${daysOf(kept)}`)
+  for (const { id: memberId, on, gain } of kept)
+    await noteChange(ctx, { county, memberId, organisationId, on, kind: 'MOVED_IN', gain, otherId: from.id, paper: move.paper ?? '' })
+  await atBranch(ctx, to, (there) => recount(there, county, to.id, to.path))
+  if (people.length === 0) return 0
+  const ids = people.map(({ id }) => id)
+  await movePosts(ctx, ids, 'MEMBER', from.id, to.id, move.on)
+  await tellEverybody(ctx, from, to, people, move.on)
+  return people.length
+}
+
+/**
+ * From this day on a member belongs to an organisation of another province, or of the army. No record of them lives here any more, so their account is
+ * nobody's member account, and may become that again if they come back. Their posts end, as with a membership. Whoever is signed in is to be known anew.
+ * @param name of where they went @returns did they belong to `from`? @throws DomainError ASK_SUPERIOR when they hold an office that the caller may not end
+ */
+export async function transferOut(
+  ctx: Context,
+  services: Services,
+  from: Node,
+  memberId: string,
+  name: string,
+  move: Move,
+): Promise<boolean> {
+  refuseOffices(ctx, from, await findPerson(ctx, services, memberId))
+  const people = await atBranch(ctx, from, (there) => leave(there, from, null, [memberId], move))
+  if (people.length === 0) return false
+  await endPosts(ctx, [memberId])
+  await tellEverybody(ctx, from, { name }, people, move.on)
+  await ctx.query(sql`update platform.account set subject_id = null where subject_id = ${memberId}`)
+  return true
+}
+
+/** @param to without an id it is outside the province */
+async function tellEverybody(
+  ctx: Context,
+  from: Branch,
+  to: { id?: string; name: string },
+  people: readonly Leaving[],
+  day: string,
+): Promise<void> {
+  const names = people.map(({ name }) => name)
+  const went: Sentence = {
+    zh: `${names.join('、')}自${day}起从${from.name}转到${to.name}。`,
+    en: `From ${day} on ${names.join(', ')} belong${names.length === 1 ? 's' : ''} to ${to.name}, no longer to ${from.name}.`,
+  }
+  const once = `members.transferred:${randomUUID()}`
+  const common = { kind: 'members.transferred', once }
+  const own = people.flatMap(({ accountId }) => accountId ?? [])
+  const offices = async (nodeId: string | undefined) =>
+    nodeId === undefined ? [] : (await holdersOf(ctx, nodeId, ['BRANCH_SECRETARY', 'RECORDER'])).filter((id) => !own.includes(id))
+  const [old, next] = [await offices(from.id), await offices(to.id)]
+  await notify(ctx, [
+    ...own.map((accountId) => ({
+      ...common,
+      accountId,
+      title: { zh: `您的组织关系转到了${to.name}`, en: `You belong to ${to.name} now` },
+      body: {
+        zh: `自${day}起，您参加${to.name}的组织生活，不再参加${from.name}的。有疑问请问上级党组织。`,
+        en: `From ${day} on you take part in the life of ${to.name}, no longer of ${from.name}. If this is wrong, ask the superior organisation.`,
+      },
+      because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+      href: '/me',
+    })),
+    ...old.map((accountId) => ({
+      ...common,
+      accountId,
+      title: { zh: `${people.length}名党员转出${from.name}`, en: `Members who left ${from.name}: ${people.length}` },
+      body: went,
+      because: { zh: `您负责${from.name}。`, en: `You look after ${from.name}.` },
+      href: '/meetings',
+    })),
+    ...next.map((accountId) => ({
+      ...common,
+      accountId,
+      title: { zh: `${people.length}名党员转入${to.name}`, en: `Members who came to ${to.name}: ${people.length}` },
+      body: went,
+      because: { zh: `您负责${to.name}。`, en: `You look after ${to.name}.` },
+      href: '/meetings',
+    })),
+  ])
+}
+
+/**
+ * One member, by the superior of both branches. The same again changes nothing.
+ * @returns the branch they belong to now
+ * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE, DATES_DISAGREE, WRONG_STATE
+ */
+export async function transferOne(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  memberId: string,
+  { branchId, since }: BodyOf<typeof transferMember>,
+): Promise<Node> {
+  const to = await findNode(ctx, branchId)
+  if (to === undefined || !ctx.scope.contains(to.path)) throw new DomainError('NOT_FOUND')
+  const member = await ctx.get(sql<{ organisationId: string; came: string | null }>`
+    select m.organisation_id, (select a.valid_from from members.affiliation a
+      where a.county = m.county and a.member_id = m.id and a.valid_to is null) as came
+    from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)} for update`)
+  if (member.organisationId === to.id) return to
+  const from = await findNode(ctx, member.organisationId)
+  if (from === undefined || !from.path.startsWith(node.path)) throw new DomainError('NOT_FOUND')
+  if (!holdsMembers(to.kind)) throw holdsNone(to.name)
+  if (to.ended) throw new DomainError('ENDED')
+  if (since > dayOf(ctx.now)) throw wrong('DATES_DISAGREE', 'body.since', '这一天还没有到', 'this day has not come yet')
+  if (member.came !== null && since < member.came)
+    throw wrong('DATES_DISAGREE', 'body.since', `党员${member.came}才到${from.name}`, `the member came to ${from.name} on ${member.came}`)
+  await mustBeFreeToGo(ctx, from, memberId)
+  await transfer(ctx, from, to, [memberId], { on: since })
+  ctx.audit({ operation: 'members.transferMember', county: from.county, subjectId: memberId, rows: 1 })
+  ctx.after(() => services.forget())
+  return to
+}

@@ -1,0 +1,192 @@
+/** Registering and changing a member, with the counts of the branch kept in the same transaction. */
+import { spellPerson } from '#modules/directory/areas'
+import { findNode, mustBeGroup, seatsOf, superiorsOf } from '#modules/directory/organisations'
+import type { BodyOf } from '#contract/operation'
+import type { putMember } from '#contract/directory/members'
+import {
+  attempt,
+  cannot,
+  type Context,
+  DomainError,
+  hashOf,
+  type Node,
+  refuseSpent,
+  save,
+  sentAgain,
+  type Sentence,
+  type Services,
+  sql,
+  wrong,
+  inTurn,
+} from '#platform'
+import { dayOf, maskPhone } from '#rules'
+import { belongs, isHereSince } from './affiliation.ts'
+import { correct } from './correct.ts'
+import { checkDates } from './dates.ts'
+import { noteChange } from './ledger.ts'
+import { listMonthOnly, type MonthOnly, toMonthOnly } from './monthOnly.ts'
+import { checkedIdentity, sealPersonal } from './personal.ts'
+import {
+  agreeOnPerson,
+  agreeOnPhone,
+  findPerson,
+  isInFile,
+  isMember,
+  moveAccount,
+  onRecord,
+  type OnRecord,
+  refuseOffices,
+  settlePosts,
+} from './standing.ts'
+import { recount } from './tallies.ts'
+
+type Input = BodyOf<typeof putMember>
+
+/** Organisations to which members belong directly. */
+export const holdsMembers = (kind: string): boolean => ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'].includes(kind)
+export const holdsNone = (name: string) =>
+  cannot('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
+
+/**
+ * Registers or updates a member of this branch; another standing than that on record is a correction. The same request twice is the same member once.
+ * @throws DomainError KIND_NOT_APPLICABLE, IDENTITY_NUMBER_INVALID, IDENTITY_NUMBER_TAKEN, DATES_DISAGREE, STALE_VERSION, ID_TAKEN, PHONE_SHARED, AGREEMENT_NEEDED
+ */
+export async function write(ctx: Context, services: Services, branch: Node, memberId: string, input: Input): Promise<void> {
+  if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
+  const identity = checkedIdentity(input.identityNumber)
+  const today = dayOf(ctx.now)
+  checkDates(input, today)
+  const { version, sharesPhone = false, reason: _reason, ...content } = input
+  const contentHash = hashOf([branch.id, content])
+  const before = await ctx.find(sql<
+    {
+      version: number
+      organisationId: string
+      contentHash: Buffer
+      phoneHash: Buffer | null
+      identityHash: Buffer
+      monthOnly: MonthOnly
+    } & OnRecord
+  >`
+    select ${onRecord}, version, organisation_id, content_hash, phone_hash, identity_hash, month_only from members.member
+    where county = ${branch.county} and id = ${memberId} for update`)
+  // Sent again after the member has gone to another branch, it was done all the same.
+  if (before?.contentHash.equals(contentHash) === true) return
+  sentAgain(before, { organisationId: branch.id }, { contentHash }, version)
+  if (input.groupId !== null) await mustBeGroup(ctx, branch, input.groupId)
+  const sealed = sealPersonal(services.secrets, identity, input.phone)
+  if (before?.identityHash.equals(sealed.identityHash) !== true) await refuseTaken(ctx, services, branch, identity, memberId)
+  const isOtherPhone = sealed.phoneHash !== null && before?.phoneHash?.equals(sealed.phoneHash) !== true
+  if (isOtherPhone && !sharesPhone) await askIfShared(ctx, services, memberId, input.phone)
+  if (before !== undefined) await correct(ctx, services, branch, memberId, input)
+  const person = await findPerson(ctx, services, memberId)
+  if (before === undefined && !isMember(input)) refuseOffices(ctx, branch, person)
+  let moving: string | undefined
+  if (before !== undefined) {
+    const isOther = !services.secrets.lookups('identity', identity).some((hash) => hash.equals(before.identityHash))
+    const isRenamed = before.name !== input.name
+    // Whoever has not signed in yet does so with this number and under this name, and with a seat confirms what others have written.
+    const opensSeat = (isOtherPhone || isRenamed) && person.accounts.length === 0 && (await isSeatedAbove(ctx, branch, memberId))
+    if (isOther || (opensSeat && isRenamed)) await agreeOnPerson(ctx, services, branch, memberId, before, input, sealed, person)
+    else {
+      // The account of one person does not go over to another.
+      if (before.phoneHash && input.phone) moving = await services.identity.findToMove(ctx, memberId, before.phoneHash, input.phone)
+      if (moving !== undefined || opensSeat) await agreeOnPhone(ctx, services, branch, memberId, before, input, person)
+    }
+  }
+  const { identityNumber: _number, phone: _phone, branchSince: since, monthOnlyDates, ...columns } = content
+  const dates = { ...columns, branchSince: since ?? before?.monthOnly.branchSince ?? null }
+  const monthOnly = toMonthOnly(dates, monthOnlyDates ?? listMonthOnly(dates, before?.monthOnly ?? {}))
+  const isWayIn = before !== undefined && isOtherPhone && person.accounts.length === 0
+  const chosenBy = moving === undefined ? isWayIn && { phoneBy: ctx.account.id } : { phoneBy: null }
+  const member = { ...columns, monthOnly, ...spellPerson(input.name), ...sealed, formerSealed: null, ...chosenBy, contentHash }
+  const { county, id: nodeId, path } = branch
+  await ctx.query(save('members.member', before, { county, id: memberId }, member, { organisationId: nodeId, path }))
+  if (moving !== undefined && input.phone) await moveAccount(ctx, services, moving, input.phone)
+  const place = isInFile(input) ? { organisationId: branch.id, groupId: input.groupId } : null
+  await belongs(ctx, branch.county, memberId, place, before === undefined ? (since ?? today) : today, since !== null)
+  if (before !== undefined && since !== null) await isHereSince(ctx, branch.county, memberId, branch.id, since)
+  await settlePosts(ctx, services, branch, memberId, input, person)
+  if (before === undefined && isMember(input)) {
+    const on = since === null ? today : since > (input.joinedOn ?? '') ? since : (input.joinedOn ?? since)
+    await noteChange(ctx, { county, memberId, organisationId: nodeId, on, kind: 'REGISTERED', gain: 1 })
+  }
+  await recount(ctx, branch.county, branch.id, branch.path)
+  ctx.emit({ type: `members.member.${before === undefined ? 'registered' : 'changed'}`, county, nodeId, path, subjectId: memberId })
+  ctx.audit({ operation: 'members.putMember', county: branch.county, subjectId: memberId, rows: 1 })
+}
+
+/** Has this member a seat in the committee of their branch, or of one above it? */
+async function isSeatedAbove(ctx: Context, { id, path }: Node, memberId: string): Promise<boolean> {
+  const above = [...(await superiorsOf(ctx, [path])).values()]
+  return (await seatsOf(ctx, [id, ...above.map((superior) => superior.id)])).some((seat) => seat.memberId === memberId)
+}
+
+/** The number with which the caller signs in from now on goes into their own file, if they have one. */
+export async function keepOwnPhone(ctx: Context, { secrets }: Services, phone: string): Promise<void> {
+  const file = await ctx.find(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`
+    update members.member set phone_sealed = ${secrets.seal(phone)}, phone_hash = ${secrets.lookup('phone', phone)}, phone_masked = ${maskPhone(phone)},
+      content_hash = ''::bytea, version = version + 1
+    where id = ${ctx.account.subjectId} returning county, organisation_id as "nodeId", path, id as "subjectId"`)
+  if (file !== undefined) ctx.emit({ type: 'members.member.changed', ...file })
+}
+
+/** Identity numbers registered elsewhere that one person may run into in a day. */
+const takenADay = 10
+
+/** Whoever tries numbers learns who is or was a member: each hit is counted, and the person sees who looked. @throws DomainError TOO_MANY_ATTEMPTS */
+export async function countHit(ctx: Context, secrets: Services['secrets'], county: string, whose: string | null): Promise<void> {
+  ctx.evenIfRefused((again) => again.audit({ operation: 'members.putMember', county, subjectId: whose, rows: 0 }))
+  await attempt(ctx, 'identity-taken', secrets.passing('account', ctx.account.id), takenADay, 86_400)
+}
+
+/**
+ * One identity number, one member, in the whole province: the look-up goes round row-level security through a definer function.
+ * The lock keeps two counties from registering the same number at the same moment; the look-up begins after it is held.
+ */
+export async function refuseTaken(ctx: Context, { secrets }: Services, branch: Node, identity: string, memberId: string): Promise<void> {
+  const hashes = secrets.lookups('identity', identity)
+  const who = secrets.passing('account', ctx.account.id)
+  // Hit or miss: beyond the limit neither is told.
+  await refuseSpent(ctx, 'identity-taken', who, takenADay, 86_400)
+  const [, { taken, whose, county }] = await Promise.all([
+    inTurn(ctx, hashes.at(-1)?.toString('hex') ?? ''),
+    ctx.get(sql<{ taken: 'IDENTITY_NUMBER' | 'ID' | null; whose: string | null; county: string | null }>`
+      select taken, whose, county from members.taken(${hashes}::bytea[], ${memberId}, ${branch.county})`),
+  ])
+  if (taken === null) return
+  if (taken === 'ID') throw new DomainError('ID_TAKEN')
+  await countHit(ctx, secrets, county ?? branch.county, whose)
+  const { zh, en } = (await whereTheyAre(ctx, whose)) ?? {
+    zh: '这个身份证号已登记在册。请核对号码，或联系上级党组织查找该党员的组织关系。',
+    en: 'This identity number is already registered. Check it, or ask the superior organisation to find the member.',
+  }
+  throw new DomainError('IDENTITY_NUMBER_TAKEN', {
+    sentence: { zh, en },
+    fields: [{ path: 'body.identityNumber', message: `${zh} / ${en}` }],
+  })
+}
+
+/** Whoever looks after both branches need not register anybody again. Of a member elsewhere nothing is told. */
+async function whereTheyAre(ctx: Context, memberId: string | null): Promise<Sentence | undefined> {
+  const member = await ctx.find(sql<{ name: string; organisationId: string }>`
+    select m.name, m.organisation_id from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
+  if (member === undefined) return undefined
+  const branch = (await findNode(ctx, member.organisationId))?.name ?? ''
+  return {
+    zh: `这是${branch}的${member.name}，已经登记在册：请打开${member.name}的党员信息，点“转接组织关系”。`,
+    en: `This is ${member.name} of ${branch}, who is registered already: open that record and choose “Transfer”.`,
+  }
+}
+
+/** A family may share a telephone; more often the number is a slip, and the wrong person is rung. @throws DomainError PHONE_SHARED */
+async function askIfShared(ctx: Context, { secrets }: Services, memberId: string, phone: string | null): Promise<void> {
+  const other = await ctx.find(sql<{ name: string }>`
+    select m.name from members.member m where m.phone_hash = any(${secrets.lookups('phone', phone ?? '')}::bytea[]) and m.id <> ${memberId}
+      and ${ctx.scope.covers(sql`m.path`)} order by m.id limit 1`)
+  if (other === undefined) return
+  const { name } = other
+  const zh = `${name}登记的也是这个手机号。请核对；确是两人共用，可以照样保存，但只有先登录的一个人能用它登录。`
+  const en = `${name} has left the same number. Check it; if they do share a telephone it can be saved all the same, but only the first of them to sign in can do so with it.`
+  throw wrong('PHONE_SHARED', 'body.phone', zh, en)
+}

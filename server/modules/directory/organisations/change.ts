@@ -1,0 +1,220 @@
+/** A structural change is a document. Planning reads, deciding writes: rows, history, counters, record and event in one transaction. */
+import type { z } from 'zod'
+import { type ChangeRecord, type Preview, putChange } from '#contract/directory/organisations'
+import {
+  comesAfter,
+  type Context,
+  DomainError,
+  hashOf,
+  insert,
+  keyOfMoment,
+  mustAgree,
+  type Node,
+  pageOf,
+  type RawBuilder,
+  Scope,
+  sentAgain,
+  type Sentence,
+  type Services,
+  sql,
+} from '#platform'
+import { dayOf } from '#rules'
+import { findOpenWork } from './hooks.ts'
+import { findingsOf } from './findings.ts'
+import { merge, split } from './membership.ts'
+import { findNodes } from './nodes.ts'
+import { except, rename, setTerm } from './documentChanges.ts'
+import { type Case, type Document, endedAlready, type Plan, present } from './plan.ts'
+import { getStored } from './read.ts'
+import type { Stored } from './rows.ts'
+import { create, dissolve, move } from './structure.ts'
+import { findTerm } from './terms.ts'
+
+export type Recorded = z.output<typeof ChangeRecord>
+
+/** After these people belong elsewhere, answer to others, or are spoken for under another name: they take two. */
+const takesTwo: readonly Document['change']['kind'][] = ['MOVE', 'MERGE', 'SPLIT', 'DISSOLVE', 'RENAME']
+
+/** After these the organisation is no more. */
+const endsWith: readonly Document['change']['kind'][] = ['MERGE', 'DISSOLVE']
+
+/** Only one change of the tree at a time: they are rare, and each must see what the one before did. */
+export const lockTree = (ctx: Context): Promise<unknown> => ctx.query(sql`select pg_advisory_xact_lock(7164031)`)
+
+function planOf(of: Case): Promise<Plan> {
+  const { change } = of.document
+  switch (change.kind) {
+    case 'CREATE':
+      return create(of, change)
+    case 'RENAME':
+      return rename(of, change)
+    case 'MOVE':
+      return move(of, change)
+    case 'MERGE':
+      return merge(of, change)
+    case 'SPLIT':
+      return split(of, change)
+    case 'DISSOLVE':
+      return dissolve(of)
+    case 'EXCEPTION':
+      return except(of, change)
+    case 'TERM':
+      return setTerm(of, change)
+  }
+}
+
+/** What holds for every document. */
+function checkDates(document: Document, today: string): Sentence[] {
+  return present(
+    document.effectiveOn > today && {
+      zh: `生效日期${document.effectiveOn}还没有到，请在当天或之后录入。`,
+      en: `The change takes effect on ${document.effectiveOn}; please enter it on that day or later.`,
+    },
+    document.decidedOn > document.effectiveOn && {
+      zh: `决定日期${document.decidedOn}晚于生效日期${document.effectiveOn}，请核对文件。`,
+      en: `It was decided on ${document.decidedOn}, after it takes effect on ${document.effectiveOn}; check the document.`,
+    },
+  )
+}
+
+async function prepare(ctx: Context, node: Node, document: Document): Promise<{ organisation: Stored; plan: Plan }> {
+  const organisation = await getStored(ctx, node.id)
+  // The node may be remembered from before a move; what counts is where it stands now.
+  if (!ctx.scope.contains(organisation.path)) throw new DomainError('NOT_FOUND')
+  const today = dayOf(ctx.now)
+  const plan = await planOf({ ctx, organisation, document, today })
+  if (organisation.dissolvedOn !== null) plan.blockers.unshift(endedAlready(organisation.shortName))
+  else if (endsWith.includes(document.change.kind) || (organisation.kind === 'GROUP' && document.change.kind === 'MOVE')) {
+    const { effects, blockers } = await findOpenWork(ctx, organisation, document.change.kind === 'MERGE')
+    plan.effects.push(...effects)
+    plan.blockers.push(...blockers)
+  }
+  plan.blockers.unshift(...checkDates(document, today))
+  return { organisation, plan }
+}
+
+function refuseBlocked({ blockers }: Plan): void {
+  if (blockers.length === 0) return
+  const sentence = { zh: blockers.map((b) => b.zh).join(''), en: blockers.map((b) => b.en).join(' ') }
+  throw new DomainError('CHANGE_NOT_POSSIBLE', { sentence })
+}
+
+/** One document may decide several changes; another document with its number is a mistake, which only people can tell. */
+async function usedBefore(ctx: Context, documentNo: string): Promise<Sentence | undefined> {
+  const rows = await ctx.query(sql<{ name: string; day: string }>`
+    select c.organisation_name as name, c.effective_on as day from organisations.change c join organisations.organisation o on o.id = c.organisation_id
+    where c.document_no = ${documentNo} and ${ctx.scope.covers(sql`o.path`)} order by c.at desc limit 3`)
+  if (rows.length === 0) return undefined
+  const named = rows.map(({ name, day }) => `${name}（${day}）`).join('、')
+  return {
+    zh: `文号${documentNo}已经用过：${named}。如果不是同一份文件，请核对文号。`,
+    en: `The number ${documentNo} has been used: ${named}. If that was another document, check the number.`,
+  }
+}
+
+/** What the change would do and to whom, and every reason why it cannot be done. */
+export async function preview(ctx: Context, node: Node, document: Document): Promise<z.output<typeof Preview>> {
+  const { organisation, plan } = await prepare(ctx, node, document)
+  const { change } = document
+  const term = change.kind === 'TERM' ? change.term : await findTerm(ctx, organisation.id, dayOf(ctx.now))
+  // What ends has no thresholds to meet any more.
+  const findings = endsWith.includes(change.kind) ? [] : await findingsOf(ctx, { ...organisation, term })
+  const { blockers, organisationsAffected = 1, membersAffected = 0 } = plan
+  const effects = present(...plan.effects, await usedBefore(ctx, document.documentNo))
+  return { effects, blockers, organisationsAffected, membersAffected, findings, takesTwo: takesTwo.includes(change.kind) }
+}
+
+const recordColumns = sql`c.id, c.organisation_id, c.organisation_name, c.document_no,
+  c.decided_on, c.effective_on, c.note, c.content as change, c.by_name, c.at`
+
+/**
+ * Carries out a document. The same id with the same content is the same record once.
+ * @throws DomainError NOT_FOUND, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE with the reasons as its sentence
+ */
+export const put = (
+  ctx: Context,
+  services: Pick<Services, 'secrets'>,
+  node: Node,
+  changeId: string,
+  document: Document,
+): Promise<Recorded> => carryOut(ctx, node, changeId, document, services)
+
+/** The same where a procedure has had the second person's agreement. @param services given where it is still to be asked for */
+export async function carryOut(
+  ctx: Context,
+  node: Node,
+  changeId: string,
+  document: Document,
+  services?: Pick<Services, 'secrets'>,
+): Promise<Recorded> {
+  await lockTree(ctx)
+  const contentHash = hashOf([node.id, document])
+  const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from organisations.change where id = ${changeId}`)
+  const recorded = () => ctx.get(sql<Recorded>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
+  if (sentAgain(before, {}, { contentHash }) !== undefined) return recorded()
+  const { organisation, plan } = await prepare(ctx, node, document)
+  if (document.version !== undefined && document.version !== organisation.version) throw new DomainError('STALE_VERSION')
+  refuseBlocked(plan)
+  if (services !== undefined && takesTwo.includes(document.change.kind)) {
+    const { id, path, county } = organisation
+    const effects = (language: keyof Sentence) => plan.effects.map((effect) => effect[language])
+    await mustAgree(ctx, services, {
+      operation: putChange,
+      needs: 'agree:change',
+      node: { id, path, county },
+      about: { zh: `${document.documentNo}：${effects('zh').join('')}`, en: `${document.documentNo}: ${effects('en').join(' ')}` },
+      beside: await usedBefore(ctx, document.documentNo),
+      asked: { params: { organisationId: node.id, changeId }, body: document },
+      matter: [id, document.documentNo, document.change.kind],
+    })
+  }
+  await plan.apply()
+  const { county, id: organisationId, shortName: organisationName } = organisation
+  const { documentNo, decidedOn, effectiveOn, note, change: content } = document
+  const by = { byAccount: ctx.account.id, byName: ctx.account.name }
+  const paper = { documentNo, decidedOn, effectiveOn, note, kind: content.kind, content, contentHash, otherId: plan.otherId }
+  await ctx.query(insert('organisations.change', { id: changeId, organisationId, organisationName, ...paper, ...by }))
+  ctx.audit({ operation: 'organisations.putChange', county, subjectId: organisationId, rows: plan.organisationsAffected ?? 1 })
+  return recorded()
+}
+
+/**
+ * What a branch decides about its own groups: from today on, without a document and without its superior.
+ * @param node the group, or the branch that founds one
+ * @throws DomainError CHANGE_NOT_POSSIBLE with the reasons as its sentence
+ */
+export async function decide(ctx: Context, node: Node, change: Document['change']): Promise<void> {
+  await lockTree(ctx)
+  const today = dayOf(ctx.now)
+  const { plan } = await prepare(ctx, node, { documentNo: '', decidedOn: today, effectiveOn: today, note: '', change })
+  refuseBlocked(plan)
+  await plan.apply()
+}
+
+/** Documents that concern this organisation or one below it, newest first, also as the other party (founded, merged into, new superior). */
+export async function list(
+  ctx: Context,
+  { id, path }: Node,
+  cursor: string | undefined,
+  limit: number,
+): Promise<{ items: Recorded[]; next: string | null }> {
+  // Each half by an index of its own: with “or” every document of the province would be read.
+  const first = (condition: RawBuilder<boolean>) => sql`(
+    select ${recordColumns}, ${keyOfMoment(sql`c.at`)} as key from organisations.change c join organisations.organisation o on o.id = c.organisation_id
+    where ${condition} and ${comesAfter(cursor, { at: sql`c.at`, id: sql`c.id` })} order by c.at desc, c.id desc limit ${limit + 1})`
+  const rows = await ctx.query(sql<Recorded & { key: string }>`
+    ${first(new Scope(path).covers(sql`o.path`))} union ${first(sql`c.other_id = ${id}`)} order by at desc, id desc limit ${limit + 1}`)
+  return pageOf(rows, limit)
+}
+
+/** Organisations whose members came to this one by a merger. */
+export async function mergedInto(ctx: Context, organisationId: string): Promise<Node[]> {
+  const merged = await ctx.query(sql<{ id: string }>`
+    select organisation_id as id from organisations.change where other_id = ${organisationId} and kind = 'MERGE'`)
+  return merged.length === 0
+    ? []
+    : findNodes(
+        ctx,
+        merged.map(({ id }) => id),
+      )
+}

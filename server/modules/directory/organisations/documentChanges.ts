@@ -1,0 +1,152 @@
+/** Changes on paper, which move nobody: a new name, an approved exception, a term of office. */
+import { addYears, findRule, rule } from '#rules'
+import { type Context, put, Scope, sql, update } from '#platform'
+import { spell } from '#modules/directory/areas'
+import { renamed } from './affiliations.ts'
+import { namesOfMembers } from './hooks.ts'
+import { thresholds } from './findings.ts'
+import { kinds, nameOfKind } from './kinds.ts'
+import { type Case, type ChangeOf, type Plan, present, sameNameBeside, tell } from './plan.ts'
+import { fullName, tooEarly } from './structure.ts'
+import { findTerm, putTerm, type SeatHeld } from './terms.ts'
+
+/** 更名. */
+export async function rename({ ctx, organisation, document }: Case, change: ChangeOf<'RENAME'>): Promise<Plan> {
+  const { begins } = await ctx.get(sql<{ begins: string }>`
+    select coalesce(max(valid_from), ${organisation.establishedOn}::date) as begins from organisations.affiliation where organisation_id = ${organisation.id}`)
+  return {
+    effects: [
+      {
+        zh: `${organisation.shortName}自${document.effectiveOn}起称${change.shortName}；此前的记录仍用原名。`,
+        en: `${organisation.shortName} is called ${change.shortName} from ${document.effectiveOn}; earlier records keep the old name.`,
+      },
+    ],
+    blockers: present(
+      tooEarly(document.effectiveOn, begins),
+      await sameNameBeside(ctx, organisation.parentId, organisation.id, change.shortName),
+    ),
+    async apply() {
+      const { name, shortName } = change
+      const named = { name, shortName, nameFull: fullName(name), ...spell(shortName) }
+      await ctx.query(update('organisations.organisation', { id: organisation.id }, named))
+      await renamed(ctx, organisation.id, document.effectiveOn)
+      tell(ctx, 'renamed', organisation, { oldName: organisation.shortName, newName: change.shortName, effectiveOn: document.effectiveOn })
+    },
+  }
+}
+
+/** 例外: the superior approves that a threshold is not met. */
+export async function except({ ctx, organisation, document }: Case, change: ChangeOf<'EXCEPTION'>): Promise<Plan> {
+  const until = change.until === null ? '' : `，至${change.until}止`
+  return {
+    effects: [
+      {
+        zh: `${organisation.shortName}经批准可以不适用“${nameOfRule(change.ruleId)}”${until}；页面会注明批准文号。`,
+        en: `${organisation.shortName} is excepted from ${change.ruleId}${change.until === null ? '' : ` until ${change.until}`}; the approval is shown.`,
+      },
+    ],
+    blockers: present(
+      !thresholds.includes(change.ruleId) && {
+        zh: `“${change.ruleId}”不是可以批准例外的设置标准，请从列表中选择。`,
+        en: `${change.ruleId} is not a threshold that can be excepted; choose one from the list.`,
+      },
+      ctx.post.node.id === organisation.id && {
+        zh: '例外由上级党组织批准，本组织不能批准自己。',
+        en: 'An exception is approved by the superior; an organisation cannot approve its own.',
+      },
+      change.until !== null &&
+        change.until < document.effectiveOn && {
+          zh: '截止日期早于生效日期，请核对。',
+          en: 'The last day is before the first; check the dates.',
+        },
+    ),
+    async apply() {
+      const { ruleId, reason, until: untilDay } = change
+      const { documentNo, effectiveOn: fromDay } = document
+      const exception = { organisationId: organisation.id, ruleId, documentNo, reason, fromDay, untilDay }
+      await ctx.query(put('organisations.exception', ['organisationId', 'ruleId'], exception))
+      await ctx.query(sql`update organisations.organisation set version = version + 1 where id = ${organisation.id}`)
+      tell(ctx, 'excepted', organisation, { ruleId: change.ruleId, until: change.until, effectiveOn: document.effectiveOn })
+    },
+  }
+}
+
+const nameOfRule = (ruleId: string) => (thresholds.includes(ruleId) ? (findRule(ruleId)?.name_zh ?? ruleId) : ruleId)
+
+/** Seats under the names on record, held by who belongs here or below. Whoever sits there already stays, wherever they belong now. */
+async function seated(ctx: Context, path: string, wanted: readonly SeatHeld[], before: readonly SeatHeld[]) {
+  const names = await namesOfMembers?.(
+    ctx,
+    wanted.map(({ memberId }) => memberId),
+    new Scope(path),
+  )
+  const isKnown = ({ memberId }: SeatHeld) =>
+    names === undefined || names.has(memberId) || before.some((seat) => seat.memberId === memberId)
+  return {
+    seats: wanted.map((seat) => ({ ...seat, name: names?.get(seat.memberId) ?? seat.name })),
+    strangers: wanted.filter((seat) => !isKnown(seat)).map(({ name }) => name),
+  }
+}
+
+/** 班子: a term of office with its seats. The same number replaces the present term, the next number begins a new one. */
+export async function setTerm({ ctx, organisation, document, today }: Case, change: ChangeOf<'TERM'>): Promise<Plan> {
+  const current = await findTerm(ctx, organisation.id, today)
+  const { seats: named, strangers } = await seated(ctx, organisation.path, change.term.seats, current?.seats ?? [])
+  // A document changes nothing before its day: whoever comes to a committee that sits already sits there from then on.
+  const sat = ({ memberId, role }: SeatHeld) => current?.seats.some((seat) => seat.memberId === memberId && seat.role === role) === true
+  const sits = current !== null && current.seats.length > 0 && current.seq === change.term.seq
+  const day = document.effectiveOn
+  const seats = named.map((seat) => (sits && !sat(seat) && seat.from < day ? { ...seat, from: day } : seat))
+  const term = { ...change.term, seats }
+  const secretaries = term.seats.filter((seat) => seat.role === '书记' && seat.until === null)
+  const years = Number(rule('ORG-TERM-EXTEND', { on: day, at: organisation.county }).params['maxYears'])
+  const latestEnd = addYears(term.nominalEndOn, years)
+  return {
+    effects: [
+      {
+        zh: `${organisation.shortName}第${term.seq}届任期${term.startOn}至${term.extendedTo ?? term.nominalEndOn}，班子${term.seats.length}人。`,
+        en: `Term ${term.seq} of ${organisation.shortName} runs from ${term.startOn} to ${term.extendedTo ?? term.nominalEndOn}, with ${term.seats.length} seats.`,
+      },
+    ],
+    blockers: present(
+      term.nominalEndOn <= term.startOn && { zh: '任期届满日期应晚于开始日期。', en: 'The term must end after it begins.' },
+      term.extendedTo !== null &&
+        term.extendedTo < term.nominalEndOn && {
+          zh: '延期后的日期不能早于届满日期。',
+          en: 'An extension cannot end before the term does.',
+        },
+      term.extendedTo !== null &&
+        term.extendedTo > latestEnd && {
+          zh: `延期一般不超过${years}年（最迟${latestEnd}），请先安排换届。`,
+          en: `An extension is generally at most ${years} year (until ${latestEnd}); hold the election first.`,
+        },
+      current !== null &&
+        term.seq !== current.seq &&
+        term.seq !== current.seq + 1 && {
+          zh: `现在是第${current.seq}届，只能修改本届或登记第${current.seq + 1}届。`,
+          en: `This is term ${current.seq}; change it or enter term ${current.seq + 1}.`,
+        },
+      strangers.length > 0 && {
+        zh: `没有找到${strangers.join('、')}：班子成员从${organisation.shortName}和下级组织的党员中选择；组织关系在别处的，先转接到这里。`,
+        en: `Not among the members of ${organisation.shortName} or below: ${strangers.join(', ')}. Have their membership transferred here first.`,
+      },
+      secretaries.length > 1 && { zh: '同一时间只能有一名书记。', en: 'There can be only one secretary at a time.' },
+      !kinds[organisation.kind].elects &&
+        term.seats.some((seat) => seat.source !== 'APPOINTED') && {
+          zh: `${nameOfKind(organisation.kind).zh}的负责人由上级指定，不经选举。`,
+          en: `Leaders of a ${nameOfKind(organisation.kind).en} are appointed, not elected.`,
+        },
+    ),
+    membersAffected: new Set(term.seats.map((seat) => seat.memberId)).size,
+    async apply() {
+      await putTerm(ctx, organisation.id, term, document.effectiveOn)
+      await ctx.query(sql`update organisations.organisation set version = version + 1 where id = ${organisation.id}`)
+      tell(ctx, 'termSet', organisation, {
+        seq: term.seq,
+        startOn: term.startOn,
+        endOn: term.extendedTo ?? term.nominalEndOn,
+        effectiveOn: document.effectiveOn,
+      })
+    },
+  }
+}

@@ -1,0 +1,84 @@
+/** An organisation as the intranet is given it: what it is today, where it stood before, its terms and its exceptions. Documents stay outside. */
+import { z } from 'zod'
+import { spell } from '#modules/directory/areas'
+import { datePrecisions, organisationKinds, Seat, sectors, Unit, unitSituations } from '#contract/directory/organisations'
+import { Particulars } from '#contract/directory/particulars'
+import { AreaCode, County, Day, Id } from '#contract/schemas'
+import { type Context, insert, put, sql } from '#platform'
+import { segmentOf } from './paths.ts'
+import { tell } from './plan.ts'
+
+const place = {
+  parentId: Id.nullable(),
+  path: z.string().regex(/^([0-9a-z]+\/)+$/),
+  nameFull: z.string(),
+  name: z.string(),
+  shortName: z.string(),
+}
+
+export const OrganisationCopy = z.strictObject({
+  ...place,
+  orgCode: z.string().nullable(),
+  kind: z.enum(organisationKinds),
+  sector: z.enum(sectors),
+  unitSituation: z.enum(unitSituations),
+  units: z.array(Unit),
+  county: County,
+  areaCode: AreaCode,
+  particulars: Particulars,
+  establishedOn: Day,
+  /** Absent in packages of earlier versions. */
+  establishedPrecision: z.enum(datePrecisions).optional(),
+  dissolvedOn: Day.nullable(),
+  children: z.int(),
+  below: z.int(),
+  affiliations: z.array(z.strictObject({ ...place, validFrom: Day, validTo: Day.nullable() })),
+  terms: z.array(z.strictObject({ seq: z.int(), startOn: Day, nominalEndOn: Day, extendedTo: Day.nullable(), seats: z.array(Seat) })),
+  exceptions: z.array(
+    z.strictObject({ ruleId: z.string(), documentNo: z.string(), reason: z.string(), fromDay: Day, untilDay: Day.nullable() }),
+  ),
+})
+type Copy = z.output<typeof OrganisationCopy>
+
+/** Copies of these organisations, superiors first. */
+export const copiesOf = (ctx: Context, ids: readonly string[]) =>
+  ctx.query(sql<Copy & { id: string }>`
+    select id, parent_id, path, name_full, name, short_name, org_code, kind, sector, unit_situation, units, county, area_code, particulars,
+      established_on, established_precision, dissolved_on, children, below,
+      (select coalesce(jsonb_agg(jsonb_build_object('parentId', a.parent_id, 'path', a.path, 'nameFull', a.name_full, 'name', a.name,
+        'shortName', a.short_name, 'validFrom', valid_from, 'validTo', valid_to) order by valid_from), '[]')
+        from organisations.affiliation a where organisation_id = o.id) as affiliations,
+      (select coalesce(jsonb_agg(jsonb_build_object('seq', seq, 'startOn', start_on, 'nominalEndOn', nominal_end_on, 'extendedTo', extended_to,
+        'seats', seats) order by seq), '[]') from organisations.term where organisation_id = o.id) as terms,
+      (select coalesce(jsonb_agg(jsonb_build_object('ruleId', rule_id, 'documentNo', document_no, 'reason', reason, 'fromDay', from_day,
+        'untilDay', until_day) order by rule_id), '[]') from organisations.exception where organisation_id = o.id) as exceptions
+    from organisations.organisation o where id = any(${ids}::uuid[]) order by path`)
+
+/** Puts a copy in the place of what was known. Copies may come in any order: one whose superior is not here yet is taken in when that arrives. */
+export async function keepCopy(ctx: Context, id: string, { affiliations, terms, exceptions, ...copy }: Copy): Promise<void> {
+  const named = [id, ...affiliations.flatMap(({ parentId }) => parentId ?? [])]
+  const known = await ctx.query(sql<{ id: string; path: string }>`
+    select id, path from organisations.organisation where id = any(${named}::uuid[])`)
+  const placed = <T extends { parentId: string | null }>(row: T): T =>
+    known.some((one) => one.id === row.parentId) ? row : { ...row, parentId: null }
+  const parts = { affiliation: affiliations.map(placed), term: terms, exception: exceptions }
+  await Promise.all([
+    ctx.query(put('organisations.organisation', ['id'], { id, ...placed(copy), ...spell(copy.shortName) })),
+    ...Object.entries(parts).flatMap(([part, rows]) => [
+      ctx.query(sql`delete from ${sql.table(`organisations.${part}`)} where organisation_id = ${id}`),
+      ctx.query(
+        insert(
+          `organisations.${part}`,
+          rows.map((row) => ({ ...row, organisationId: id })),
+        ),
+      ),
+    ]),
+    ...['organisations.organisation', 'organisations.affiliation'].map((table) =>
+      ctx.query(sql`
+        update ${sql.table(table)} set parent_id = ${id} where parent_id is null and split_part(path, '/', -3) = ${segmentOf(id)}`),
+    ),
+  ])
+  // What the intranet keeps below it follows, as after a document.
+  const oldPath = known.find((one) => one.id === id)?.path ?? copy.path
+  if (oldPath !== copy.path) tell(ctx, 'moved', { id, ...copy }, { oldPath, newPath: copy.path })
+}

@@ -1,0 +1,48 @@
+/** Kinds of organisations: what each may stand under and whether members belong to it directly (domain: organisation types). */
+import { organisationKinds } from '#contract/directory/organisations'
+import type { Sentence } from '#platform'
+import { within } from '#rules'
+
+export type Kind = (typeof organisationKinds)[number]
+
+interface KindOf {
+  /** Kinds that may be its direct superior. */
+  under: readonly Kind[]
+  /** Members belong to it directly. */
+  holdsMembers: boolean
+  /** Its committee is elected for a term; otherwise leaders are appointed. */
+  elects: boolean
+}
+
+const committees: readonly Kind[] = ['LOCAL_COMMITTEE', 'WORK_COMMITTEE', 'GRASSROOTS_COMMITTEE']
+const aboveBranches: readonly Kind[] = [...committees, 'GENERAL_BRANCH', 'FLOATING_ORG']
+
+export const kinds: Record<Kind, KindOf> = {
+  LOCAL_COMMITTEE: { under: ['LOCAL_COMMITTEE'], holdsMembers: false, elects: true },
+  ORG_DEPT: { under: ['LOCAL_COMMITTEE'], holdsMembers: false, elects: false },
+  WORK_COMMITTEE: { under: ['LOCAL_COMMITTEE', 'WORK_COMMITTEE'], holdsMembers: false, elects: false },
+  PARTY_GROUP: { under: ['LOCAL_COMMITTEE', 'WORK_COMMITTEE'], holdsMembers: false, elects: false },
+  GRASSROOTS_COMMITTEE: { under: committees, holdsMembers: false, elects: true },
+  GENERAL_BRANCH: { under: committees, holdsMembers: false, elects: true },
+  BRANCH: { under: aboveBranches, holdsMembers: true, elects: true },
+  JOINT_BRANCH: { under: aboveBranches, holdsMembers: true, elects: true },
+  TEMP_BRANCH: { under: aboveBranches, holdsMembers: true, elects: false },
+  FLOATING_ORG: { under: aboveBranches, holdsMembers: true, elects: true },
+  GROUP: {
+    under: ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'],
+    holdsMembers: false,
+    elects: false,
+  },
+}
+
+export const nameOfKind = (kind: Kind): Sentence => within(organisationKinds.words[kind])
+
+/** The reason why this kind cannot stand under that one, or undefined when it can. */
+export function misplaced(kind: Kind, superior: Kind): Sentence | undefined {
+  if (kinds[kind].under.includes(superior)) return undefined
+  const [own, above] = [nameOfKind(kind), nameOfKind(superior)]
+  return {
+    zh: `${own.zh}不能设在${above.zh}之下，请选择合适的上级党组织。`,
+    en: `A ${own.en} cannot stand under a ${above.en}; choose another superior.`,
+  }
+}

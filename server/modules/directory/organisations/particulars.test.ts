@@ -1,0 +1,58 @@
+/**
+ * 登记信息: each of the list can be put right by the branch's own secretary, whatever is added to it.
+ *
+ * Seen to fail: with members shown everything, with the version not asked for, and with what was not sent taken as empty.
+ */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getOrganisation } from '#contract/directory/organisations'
+import { particularFields, particulars, putParticulars } from '#contract/directory/particulars'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { sql } from '#platform'
+
+let home: OpenTestHouse
+let secretary: Person
+let params: { organisationId: string }
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+  params = { organisationId: home.node('甲村党支部').id }
+})
+
+afterAll(() => home.close())
+
+const read = (person: Person) => person.call(getOrganisation, { params })
+
+test.each(particulars)('%s is put right, and read by whom it is for', async (name) => {
+  const { type, open } = particularFields[name]
+  const said = type === 'phone' ? '0873-5221234' : '某处12号'
+  const { particulars: before, version } = await read(secretary)
+  await secretary.call(putParticulars, { params, body: { [name]: said, version } })
+  expect((await read(secretary)).particulars).toEqual({ ...before, [name]: said })
+  const member = await home.signIn('MEMBER', '甲村党支部')
+  expect((await read(member)).particulars[name]).toBe(open ? said : undefined)
+})
+
+test('nobody writes over what they have not seen; the same again is no change, and each change is on record', async () => {
+  const { version } = await read(secretary)
+  const changed = await secretary.call(putParticulars, { params, body: { contactName: '李阿普', version } })
+  expect(changed.version).toBe(version + 1)
+  const town = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  expect(await town.refusal(putParticulars, { params, body: { contactName: '王秀英', version } })).toMatchObject({ code: 'STALE_VERSION' })
+  expect(await town.call(putParticulars, { params, body: { contactName: '李阿普', version } })).toEqual(changed)
+  const emptied = await town.call(putParticulars, { params, body: { contactName: ' ', version: changed.version } })
+  expect(emptied.particulars).not.toHaveProperty('contactName')
+  const written = await home.inside((ctx) =>
+    ctx.query(sql<{ account: string }>`
+      select account_id as account from platform.audit where operation = 'organisations.organisation.corrected' and subject_id = ${params.organisationId} order by at`),
+  )
+  expect(written.slice(-2).map(({ account }) => account)).toEqual([secretary.accountId, town.accountId])
+})
+
+test('a telephone that is none is refused at its field', async () => {
+  const { version } = await read(secretary)
+  expect(await secretary.refusal(putParticulars, { params, body: { contactPhone: '没有', version } })).toMatchObject({
+    status: 400,
+    fields: [{ path: 'body.contactPhone' }],
+  })
+})

@@ -1,0 +1,33 @@
+/** 登记信息: plain fields of an organisation, kept together in one column and listed in contract/directory/particulars.ts. */
+import { isDeepStrictEqual } from 'node:util'
+import type { z } from 'zod'
+import type { BodyOf } from '#contract/operation'
+import { particularFields, particulars, type Particulars as Schema, type putParticulars } from '#contract/directory/particulars'
+import { isOffice } from '#contract/roles'
+import { type Context, DomainError, type Node, sql } from '#platform'
+
+export type Particulars = z.output<typeof Schema>
+
+/** Without those of which nothing is known. */
+export const known = (given: Particulars): Particulars => Object.fromEntries(Object.entries(given).filter(([, text]) => text !== ''))
+
+/** What the caller may see of them: some are for offices only. */
+export const shownTo = ({ caller }: Context, all: Particulars): Particulars =>
+  caller.post === null || isOffice(caller.post.role)
+    ? all
+    : Object.fromEntries(particulars.flatMap((name) => (particularFields[name].open && name in all ? [[name, all[name]]] : [])))
+
+/** Puts some of them right. The same again is no change. @throws DomainError NOT_FOUND, STALE_VERSION */
+export async function correct(ctx: Context, node: Node, { version, ...given }: BodyOf<typeof putParticulars>) {
+  const before = await ctx.get(sql<{ particulars: Particulars; version: number }>`
+    select particulars, version from organisations.organisation where id = ${node.id}`)
+  const after = known({ ...before.particulars, ...given })
+  if (isDeepStrictEqual(after, before.particulars)) return before
+  if (version !== before.version) throw new DomainError('STALE_VERSION')
+  const saved = await ctx.find(sql<{ version: number }>`
+    update organisations.organisation set particulars = ${JSON.stringify(after)}::jsonb, version = version + 1
+    where id = ${node.id} and version = ${version} returning version`)
+  if (saved === undefined) throw new DomainError('STALE_VERSION')
+  ctx.happened('organisations.organisation.corrected', node, node.id)
+  return { particulars: after, ...saved }
+}

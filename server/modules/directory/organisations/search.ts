@@ -1,0 +1,114 @@
+/**
+ * Finding organisations inside a scope, fast at 150,000 of them. What is called exactly as typed comes first, then what begins with that sound, which
+ * forgives a wrong character of the right pinyin; the rest in the order of the paths, superiors before those below them, so that a page continues where
+ * the last one ended.
+ */
+import type { QueryOf } from '#contract/operation'
+import type { searchOrganisations } from '#contract/directory/organisations'
+import { spell } from '#modules/directory/areas'
+import { contains, type Context, DomainError, pageBy, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
+import { findNode, superiorsOf, trailOf } from './nodes.ts'
+import { branchKinds } from './places.ts'
+import { type OrganisationRow, rowColumns } from './rows.ts'
+
+type Query = QueryOf<typeof searchOrganisations>
+type Found = OrganisationRow & { path: string }
+
+const parts = ['exact', 'sound', 'rest'] as const
+
+/** Where the last page ended: among the exact names, those of that sound or the rest, and at which path. */
+interface Cursor {
+  part: (typeof parts)[number]
+  after: string
+}
+
+const start: Cursor = { part: 'exact', after: '' }
+
+const encode = ({ part, after }: Cursor) => Buffer.from(`${part}:${after}`).toString('base64url')
+
+function decode(cursor: string | undefined): Cursor {
+  if (cursor === undefined) return start
+  const [name = '', after = ''] = /^(\w+):((?:[0-9a-z]+\/)*)$/.exec(Buffer.from(cursor, 'base64url').toString())?.slice(1) ?? []
+  const part = parts.find((one) => one === name)
+  if (part === undefined) throw wrongCursor()
+  return { part, after }
+}
+
+/** Rows read in the order of paths before the index of characters is asked: a frequent word fills a page from these. */
+const walked = 3000
+
+/** The part of the scope that is asked about. @throws DomainError NOT_FOUND outside the scope */
+async function partOf(ctx: Context, scope: Scope, under: string | undefined): Promise<Scope> {
+  if (under === undefined) return scope
+  const node = await findNode(ctx, under)
+  if (node === undefined || !scope.contains(node.path)) throw new DomainError('NOT_FOUND')
+  return new Scope(node.path)
+}
+
+/** @returns one page of living organisations inside the scope, each with its superiors in one line */
+export async function search(ctx: Context, within: Scope, query: Query) {
+  const scope = await partOf(ctx, within, query.under)
+  const typed = query.q.trim().replaceAll(/\s+/g, '')
+  const from = decode(query.cursor)
+  const inside = sql`${scope.covers(sql`o.path`)} and o.dissolved_on is null ${query.kind === undefined ? sql`` : sql`and o.kind = any(${query.kind === 'ANY_BRANCH' ? branchKinds : [query.kind]}::text[])`}`
+  const wanted = query.limit + 1
+  const found: (Found & { part: Cursor['part'] })[] = []
+  const take = (part: Cursor['part'], rows: Found[]) => found.push(...rows.map((row) => ({ ...row, part })))
+  if (typed === '') take('rest', await page(ctx, sql`${inside} and o.path > ${from.after}`, wanted))
+  else {
+    const exact = sql`(o.short_name = ${typed} or o.pinyin = ${typed.toLowerCase()} or o.initials = ${typed.toLowerCase()})`
+    const sound = beginningWith(typed)
+    const after = (part: Cursor['part']) => sql`o.path > ${from.part === part ? from.after : ''}`
+    if (from.part === 'exact') take('exact', await gather(ctx, sql`${inside} and ${exact} and ${after('exact')}`, wanted))
+    if (sound !== undefined && from.part !== 'rest' && found.length < wanted) {
+      take('sound', await gather(ctx, sql`${inside} and ${sound} and not ${exact} and ${after('sound')}`, wanted - found.length))
+    }
+    if (found.length < wanted) {
+      take(
+        'rest',
+        await listMatches(
+          ctx,
+          sql`${inside} and not ${exact} and not ${sound ?? sql`false`} and ${after('rest')}`,
+          typed,
+          wanted - found.length,
+        ),
+      )
+    }
+  }
+  const { items, next } = pageBy(found, query.limit, (last) => encode({ part: last.part, after: last.path }))
+  const superiors = await superiorsOf(
+    ctx,
+    items.map((row) => row.path),
+  )
+  const trail = (path: string) => trailOf(path, superiors).map(({ name }) => name)
+  return { items: items.map(({ path, part: _part, ...row }) => ({ ...row, trail: trail(path).join(' › ') })), next }
+}
+
+/** SQL: does the everyday name begin with the sound of these characters? Undefined for letters, and for one character, which sounds like too many. */
+function beginningWith(typed: string): RawBuilder<unknown> | undefined {
+  if (!/^\p{Script=Han}{2,}$/u.test(typed)) return undefined
+  const { pinyin } = spell(typed)
+  return sql`(o.pinyin >= ${pinyin} and o.pinyin < ${`${pinyin}{`})`
+}
+
+const page = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<Found>`select ${rowColumns}, o.path from organisations.organisation o where ${where} order by o.path limit ${limit}`)
+
+/** Few rows are expected: `offset 0` has them gathered by their own indexes first, instead of walking along the paths until there are enough. */
+const gather = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<Found>`
+    select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} offset 0) o order by o.path limit ${limit}`)
+
+/** Letters are the beginning of pinyin or initials; anything is looked for anywhere in a name. */
+async function listMatches(ctx: Context, where: RawBuilder<unknown>, typed: string, limit: number): Promise<Found[]> {
+  const text = typed.toLowerCase()
+  const end = `${text}{`
+  const named = contains(sql`(o.name_full || ' ' || o.name || ' ' || o.short_name)`, text)
+  const matches = /^[a-z0-9]+$/.test(text)
+    ? sql`((o.pinyin >= ${text} and o.pinyin < ${end}) or (o.initials >= ${text} and o.initials < ${end}) or ${named})`
+    : named
+  const near = await ctx.query(sql<Found>`
+    select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} order by o.path limit ${walked}) o
+    where ${matches} order by o.path limit ${limit}`)
+  return near.length === limit ? near : gather(ctx, sql`${where} and ${matches}`, limit)
+}

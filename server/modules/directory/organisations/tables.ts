@@ -1,0 +1,22 @@
+import { changeKinds, datePrecisions, organisationKinds, sectors, unitSituations } from '#contract/directory/organisations'
+import type { Placement } from '#platform'
+
+export const tables: Placement[] = [
+  {
+    table: 'organisations.organisation',
+    master: 'extranet',
+    placement: 'reference',
+    values: { kind: organisationKinds, sector: sectors, unit_situation: unitSituations, established_precision: datePrecisions },
+    open: 'the office contact of an organisation, not of a person',
+  },
+  { table: 'organisations.affiliation', master: 'extranet', placement: 'reference', open: 'no persons' },
+  { table: 'organisations.term', master: 'extranet', placement: 'reference', open: 'who holds an office is known' },
+  {
+    table: 'organisations.change',
+    placement: 'reference',
+    values: { kind: changeKinds },
+    open: 'documents of decisions, scoped by organisation',
+  },
+  { table: 'organisations.go_live', placement: 'reference', open: 'no persons' },
+  { table: 'organisations.exception', master: 'extranet', placement: 'reference', open: 'decisions, scoped by organisation' },
+]

@@ -1,0 +1,109 @@
+/** 届 and seats: who leads an organisation, and until when. */
+import type { z } from 'zod'
+import type { Seat, sectors, Term } from '#contract/directory/organisations'
+import { type Context, endPosts, type Node, put, type RawBuilder, relation, sql } from '#platform'
+import { addDays, dayOf, rule, type When } from '#rules'
+import type { Kind } from './kinds.ts'
+import { superiorPaths } from './paths.ts'
+import { tell } from './plan.ts'
+
+export type SeatHeld = z.output<typeof Seat>
+export type TermHeld = z.output<typeof Term>
+
+/** Years of a term, as the rules say: villages and communities alike, otherwise by kind. */
+export function termYears(kind: Kind, sector: (typeof sectors)[number], when: When): number {
+  const branches: readonly Kind[] = ['GENERAL_BRANCH', 'BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
+  const village = sector === 'RURAL' || sector === 'COMMUNITY'
+  return Number(
+    rule(village ? 'ORG-TERM-VILLAGE' : branches.includes(kind) ? 'ORG-TERM-BRANCH' : 'ORG-TERM-COMMITTEE', when).params['years'],
+  )
+}
+
+/** SQL: the term of this organisation in office on a day, the latest that had begun, with all its seats. Its columns are named here since it is read as `jsonb` too. */
+export const termOn = (organisationId: RawBuilder<unknown>, day: string | RawBuilder<unknown>) => sql<TermHeld>`
+  select seq, start_on as "startOn", nominal_end_on as "nominalEndOn", extended_to as "extendedTo", seats
+  from organisations.term where organisation_id = ${organisationId} and start_on <= ${day} order by seq desc limit 1`
+
+/** The term with the seats held on that day. */
+export const seatedOn = (day: string, term: TermHeld): TermHeld => ({ ...term, seats: term.seats.filter((seat) => isHeld(seat, day)) })
+
+/** The term in office on a day, with the seats held that day. Null when there was none. */
+export async function findTerm(ctx: Context, organisationId: string, day: string): Promise<TermHeld | null> {
+  const term = await ctx.find(termOn(sql`${organisationId}`, day))
+  return term === undefined ? null : seatedOn(day, term)
+}
+
+const isHeld = (seat: SeatHeld, day: string) => seat.from <= day && (seat.until === null || seat.until >= day)
+
+/**
+ * Whoever no longer belongs below an organisation leaves the seat they held there, on that day. Says so of each organisation, since it may have to elect.
+ * @param from path of the branch they belonged to · @param to that of the branch they belong to now; null when they are no members any more
+ */
+export async function endSeats(ctx: Context, memberIds: readonly string[], from: string, to: string | null, day: string): Promise<void> {
+  const left = [...superiorPaths(from), from].filter((path) => to === null || !to.startsWith(path))
+  const rows = await ctx.query(sql<Node & { seq: number; seats: SeatHeld[] }>`
+    select distinct on (o.id) o.id, o.path, o.county, t.seq, t.seats from organisations.organisation o
+    join organisations.term t on t.organisation_id = o.id and t.start_on <= ${dayOf(ctx.now)} where o.path = any(${left}::text[]) order by o.id, t.seq desc`)
+  for (const { seq, seats, ...organisation } of rows) {
+    const leaves = (seat: SeatHeld) => memberIds.includes(seat.memberId) && (seat.until === null || seat.until >= day)
+    if (!seats.some(leaves)) continue
+    const kept = seats.flatMap((seat) => (leaves(seat) ? endedBy(day, [seat]) : [seat]))
+    await ctx.query(sql`
+      update organisations.term set seats = ${JSON.stringify(kept)}::jsonb where organisation_id = ${organisation.id} and seq = ${seq}`)
+    // A committee's members are its guests.
+    await endPosts(ctx, memberIds, { roles: ['GUEST'], nodeId: organisation.id })
+    tell(ctx, 'seatsEnded', organisation, { effectiveOn: day })
+  }
+}
+
+/** Seats held today in these organisations. */
+export async function seatsOf(
+  ctx: Context,
+  organisationIds: readonly string[],
+  day = dayOf(ctx.now),
+): Promise<(SeatHeld & { organisationId: string })[]> {
+  if (organisationIds.length === 0) return []
+  const rows = await ctx.query(sql<{ organisationId: string; seats: SeatHeld[] }>`
+    select distinct on (organisation_id) organisation_id, seats from organisations.term
+    where organisation_id = any(${organisationIds}::uuid[]) and start_on <= ${day} order by organisation_id, seq desc`)
+  return rows.flatMap(({ organisationId, seats }) => seats.filter((seat) => isHeld(seat, day)).map((seat) => ({ ...seat, organisationId })))
+}
+
+/** SQL: what somebody is in an organisation today, 书记 for example, as a list of words. */
+export const rolesOf = (organisationId: RawBuilder<unknown>, memberId: RawBuilder<unknown>) => sql<string[]>`
+  array(select seat ->> 'role' from (${termOn(organisationId, sql`platform.today()`)}) t cross join jsonb_array_elements(t.seats) seat
+    where seat ->> 'memberId' = ${memberId}::text
+      and platform.today() between (seat ->> 'from')::date and coalesce(seat ->> 'until', 'infinity')::date)`
+
+/** Fills the seats of the latest term of each organisation, in one statement; for imports and the demo. */
+export async function setSeats(ctx: Context, committees: readonly { organisationId: string; seats: readonly SeatHeld[] }[]): Promise<void> {
+  await ctx.query(sql`
+    update organisations.term t set seats = filled.seats from ${relation('organisations.term', committees)} filled
+    where t.organisation_id = filled.organisation_id
+      and t.seq = (select max(seq) from organisations.term latest where latest.organisation_id = t.organisation_id)`)
+}
+
+/** The day before, so that a seat held until then is not held on the day. */
+const before = (day: string) => addDays(day, -1)
+
+/** Whoever is not named any more held the seat until the day before; one that began on that day or later was never held. */
+const endedBy = (day: string, seats: readonly SeatHeld[]): SeatHeld[] =>
+  seats.flatMap((seat) => (seat.from >= day ? [] : [{ ...seat, until: isHeld(seat, before(day)) ? before(day) : seat.until }]))
+
+/**
+ * Puts a term; the same number again replaces it from that day on, and who sat in it before stays known.
+ * @param day the document takes effect
+ */
+export async function putTerm(ctx: Context, organisationId: string, { seats, ...term }: TermHeld, day: string): Promise<void> {
+  const known = await ctx.find(
+    sql<{ seats: SeatHeld[] }>`select seats from organisations.term where organisation_id = ${organisationId} and seq = ${term.seq}`,
+  )
+  // Whoever comes back to a seat they had left sat in it twice.
+  const goOn = (of: SeatHeld) =>
+    seats.some(
+      ({ memberId, role, from }) =>
+        memberId === of.memberId && role === of.role && (from <= of.from || of.until === null || of.until >= day),
+    )
+  const all = [...endedBy(day, known?.seats.filter((seat) => !goOn(seat)) ?? []), ...seats]
+  await ctx.query(put('organisations.term', ['organisationId', 'seq'], { organisationId, ...term, seats: all }))
+}

@@ -1,0 +1,15 @@
+/** Provisions 地方规定: how the rules read in a province, prefecture or county. `#rules` judges by them; this module keeps them. */
+import type { Module } from '#platform'
+import { keepHeld } from './cache.ts'
+import { routes } from './routes.ts'
+import { tables } from './tables.ts'
+
+export { countUnconfirmedDefaults } from './defaults.ts'
+export { getProvince } from './region.ts'
+
+export const provisions: Module = {
+  name: 'provisions',
+  tables,
+  handlers: routes,
+  whileOpen: keepHeld,
+}

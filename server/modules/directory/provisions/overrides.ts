@@ -1,0 +1,113 @@
+/** Laying down how a rule reads in an area, and listing all rules as they read there. */
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import * as contract from '#contract/directory/provisions'
+import { cannot, type Context, hashOf, mustAgree, type Node, refuseMisfit, sentAgain, type Services, sql } from '#platform'
+import {
+  citationIn,
+  dayOf,
+  defaultReason,
+  findRule,
+  fingerprintOf,
+  holdsArea,
+  parametersOf,
+  provisionAmiss,
+  type Rule,
+  rule,
+  rulesOfProvince,
+  valueInWords,
+} from '#rules'
+import { loadConfirmations, usesDefault } from './defaults.ts'
+import { laidDown, type Stored } from './cache.ts'
+import { getProvince } from './region.ts'
+
+type Input = BodyOf<typeof contract.putProvision>
+
+const isHere = (node: Pick<Node, 'county'>) => (provision: { at: string }) => holdsArea(provision.at, node.county)
+
+/** A rule as it reads, for whoever looks it up. */
+export const shown = (read: Rule): ReturnsOf<typeof contract.getRule> => {
+  const { id, name_zh: name, scope, confidence, params } = read
+  return { id, name, citation: citationIn(read).zh, scope, confidence, params, version: fingerprintOf(read) }
+}
+
+/** All rules as they read here today, with what was and will be laid down for them. */
+export async function listRules(ctx: Context, node: Node): Promise<ReturnsOf<typeof contract.listRules>> {
+  const when = { on: dayOf(ctx.now), at: node.county }
+  const rows = await ctx.query(sql<Stored & { areaName: string; byName: string; madeAt: string }>`
+    select p.id, p.rule_id, p.county as at, p.from_day as "from", p.params, p.source, p.article, p.by_name, p.made_at,
+      coalesce(a.short_name, '') as "areaName"
+    from provisions.provision p left join areas.area a on a.code = p.county || '000000' order by p.from_day desc, p.made_at desc, p.id`)
+  const here = Map.groupBy(rows.filter(isHere(node)), ({ ruleId }) => ruleId)
+  const confirmationOf = await loadConfirmations(ctx)
+  return {
+    items: rulesOfProvince((await getProvince(ctx)).code).map((general) => ({
+      ...shown(rule(general.id, when)),
+      configurable: general.configurable,
+      general: general.params,
+      defaultReason: usesDefault(general, node.county) ? (defaultReason(general) ?? null) : null,
+      confirmation: confirmationOf(general),
+      provisions: here.get(general.id) ?? [],
+    })),
+  }
+}
+
+/** What a county carries with it: its own provisions and those above it. */
+export async function listProvisions(ctx: Context, at: string): Promise<ReturnsOf<typeof contract.listProvisions>> {
+  return { items: (await ctx.query(laidDown)).filter(isHere({ county: at })) }
+}
+
+/** @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
+export async function putProvision(ctx: Context, services: Services, node: Node, id: string, input: Input): Promise<Stored> {
+  if (node.kind !== 'LOCAL_COMMITTEE' && node.parentId !== null) {
+    throw cannot(
+      'KIND_NOT_APPLICABLE',
+      '规则由省、市、县统一规定，请由县委以上组织部办理。',
+      'Rules are laid down for a whole county, prefecture or province, by its organisation department.',
+    )
+  }
+  const hash = hashOf([node.id, input])
+  const before = await ctx.find(sql<{ hash: Buffer }>`select content_hash as hash from provisions.provision where id = ${id}`)
+  const provision: Stored = { id, at: node.county, ...input }
+  if (sentAgain(before, {}, { hash }) !== undefined) return provision
+  refuseMisfit(provisionAmiss({ ...input, at: node.county }, dayOf(ctx.now)))
+  const { ruleId, from, params, source, article } = input
+  await mustAgree(ctx, services, {
+    operation: contract.putProvision,
+    needs: 'agree:change',
+    node,
+    about: about(node, input),
+    asked: { params: { organisationId: node.id, provisionId: id }, body: input },
+    matter: [node.id, ruleId, from],
+  })
+  await ctx.query(sql`
+    insert into provisions.provision (id, county, rule_id, from_day, params, source, article, by_name, content_hash)
+    values (${id}, ${node.county}, ${ruleId}, ${from}, ${params === null ? null : JSON.stringify(params)}::json, ${source}, ${article}, ${ctx.account.name}, ${hash})`)
+  ctx.happened('provisions.laidDown', node, id, { data: { ruleId, since: from } })
+  return provision
+}
+
+/** What changes, for whoever agrees: each parameter with what it was and will be. */
+function about(node: Node, { ruleId, from, params, source }: Input): { zh: string; en: string } {
+  const now = rule(ruleId, { on: from, at: node.county }).params
+  const name = findRule(ruleId)?.name_zh ?? ruleId
+  if (params === null) {
+    return {
+      zh: `${node.name}自${from}起不再另行规定“${name}”，执行上级规定。依据：${source}`,
+      en: `From ${from} on ${node.name} lays down nothing of its own for ${ruleId}. ${source}`,
+    }
+  }
+  const was = new Map(parametersOf(now).map(({ path, value }) => [path, valueInWords(value)]))
+  const changes = parametersOf(params).flatMap(({ path, name: of, value }) => {
+    const [before, after] = [was.get(path), valueInWords(value)]
+    if (before?.zh === after.zh) return []
+    return [{ zh: `${of.zh}${after.zh}（原为${before?.zh ?? '无'}）`, en: `${of.en} ${after.en} (was ${before?.en ?? 'nothing'})` }]
+  })
+  const said =
+    changes.length === 0
+      ? { zh: '内容不变', en: 'nothing changes' }
+      : { zh: changes.map(({ zh }) => zh).join('，'), en: changes.map(({ en }) => en).join(', ') }
+  return {
+    zh: `${node.name}自${from}起对“${name}”另行规定：${said.zh}。依据：${source}`,
+    en: `From ${from} on ${node.name} lays down for ${ruleId}: ${said.en}. ${source}`,
+  }
+}

@@ -1,0 +1,84 @@
+/** An installation outside Yunnan, and the defaults that its operator confirms. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putAreas } from '#modules/directory/areas'
+import { getPassTrust } from '#contract/party-life/passes'
+import { listProcedures } from '#contract/core/procedures'
+import { confirmDefaults, getRegion, getRule, listRules, putProvision } from '#contract/directory/provisions'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { openTrust } from '#pass'
+import { addDays, dayOf } from '#rules'
+import { agreed } from '../../../test/approvals.ts'
+import { countUnconfirmedDefaults } from './index.ts'
+
+let app: OpenTestHouse
+let top: Person
+
+beforeAll(async () => {
+  app = await openTestHouse([
+    { name: '教育工委', kind: 'GRASSROOTS_COMMITTEE', above: null, county: '500101' },
+    { name: '学校党委', kind: 'GRASSROOTS_COMMITTEE', above: '教育工委', county: '500101' },
+  ])
+  await app.inside((ctx) => putAreas(ctx, [], '50'))
+  top = await app.signIn('ORG_DEPARTMENT', '教育工委')
+})
+afterAll(() => app.close())
+
+const at = (name = '教育工委') => ({ organisationId: app.node(name).id })
+const rules = async () => new Map((await top.call(listRules, { params: at() })).items.map((rule) => [rule.id, rule]))
+const unconfirmed = () => app.inside((ctx) => countUnconfirmedDefaults(ctx, app.node('教育工委')))
+
+test('a visitor reads the province and the served area, and a municipality lists its districts', async () => {
+  const { province, served, divisions } = await app.stranger.call(getRegion)
+  expect(province).toEqual({ code: '50', name: '重庆市' })
+  expect(served).toMatchObject({ code: '500101000000', name: '万州区' })
+  expect(divisions).toHaveLength(38)
+})
+
+test('only values without a verified source are defaults', async () => {
+  const all = await rules()
+  expect(['FLOW-ARRIVE', 'LIFE-TALK', 'HOT-DEADLINE', 'MEET-GENERAL'].map((id) => all.get(id)?.defaultReason?.zh)).toEqual([
+    '平台设定，无文件依据',
+    '未与文件原文核对',
+    '参照外地规定',
+    undefined,
+  ])
+  expect(await unconfirmed()).toBe([...all.values()].filter(({ defaultReason }) => defaultReason !== null).length)
+})
+
+test('confirming a default, or setting an own value, takes it off the count', async () => {
+  const before = await unconfirmed()
+  const body = { ruleIds: ['LIFE-TALK', 'ROOM-LOAN'] }
+  expect((await top.refusal(confirmDefaults, { params: at('学校党委'), body })).code).toBe('KIND_NOT_APPLICABLE')
+  expect(await top.refusal(confirmDefaults, { params: at(), body: { ruleIds: ['LIFE-TALK', 'MEET-GENERAL'] } })).toMatchObject({
+    fields: [{ path: 'body.ruleIds.1' }],
+  })
+  await top.call(confirmDefaults, { params: at(), body })
+  await top.call(confirmDefaults, { params: at(), body })
+  expect(await unconfirmed()).toBe(before - 2)
+  expect((await rules()).get('LIFE-TALK')?.confirmation).toMatchObject({ byName: expect.any(String) as string })
+
+  const provision = { ruleId: 'FLOW-ARRIVE', from: addDays(dayOf(new Date()), 2), params: { days: 20 }, source: '教工委〔2026〕1号' }
+  const params = { ...at(), provisionId: randomUUID() }
+  await agreed(await app.signIn('ORG_DEPARTMENT', '教育工委'), () => top.call(putProvision, { params, body: provision }))
+  await expect.poll(unconfirmed).toBe(before - 3)
+})
+
+test("Yunnan's talent programme is not offered", async () => {
+  const codes = (await top.call(listProcedures)).items.map(({ code }) => code)
+  expect(codes).toContain('film')
+  expect(codes.filter((code) => code.startsWith('talent'))).toEqual([])
+})
+
+test('passes are certified in the name of the own province', async () => {
+  const { rawPayload } = await app.house.app.inject({ url: getPassTrust.path })
+  expect((await openTrust(rawPayload)).roots).toMatchObject([{ name: '重庆市', areaCode: '50' }])
+})
+
+test("Yunnan's rules are not listed, and are cited as a reference only", async () => {
+  expect([...(await rules()).keys()].filter((id) => /^TALENT-|-YN$/.test(id))).toEqual([])
+  const restarted = await app.openBeside(app.dataDir)
+  const { citation } = await app.stranger.call(getRule, { params: { ruleId: 'EDU-PUSH-YN' } })
+  await restarted.close()
+  expect(citation).toBe('《云南省贯彻党员教育培训规划若干措施》（外省规定，仅供参考）')
+})

@@ -1,0 +1,25 @@
+/** What an organisation or an agency has goes where it goes. */
+import { followMove } from '#modules/directory/organisations'
+import { type Projection, sql } from '#platform'
+
+export const followOrganisations: Projection = {
+  name: 'registers.followOrganisations',
+  listens: ['organisations.organisation.moved', 'organisations.organisation.merged', 'agencies.agency.closed'],
+  async apply(ctx, events) {
+    for (const event of events) {
+      await followMove(ctx, event, ['registers.entry'])
+      if (event.type.endsWith('.moved')) continue
+      // The entry that is the agency itself ends, and stays where it is.
+      await ctx.query(sql`
+        update registers.entry e set until_on = g.closed_on - 1 from agencies.agency g where g.id = ${event.nodeId} and e.id = g.id and e.latest`)
+      const { into, intoPath } = event.data as { into: string; intoPath: string }
+      // What both have under the same name stays where it was: somebody must look which it is.
+      await ctx.query(sql`
+        update registers.entry e set organisation_id = ${into}, path = ${intoPath} where e.organisation_id = ${event.nodeId} and e.id <> ${event.nodeId} and not exists (
+          select from registers.entry own join registers.entry o on o.register = own.register and o.name = own.name and o.latest and not o.gone
+          where own.id = e.id and own.latest and o.organisation_id = ${into})`)
+    }
+  },
+  // Places are corrected in place; reading the same events again changes nothing.
+  async reset() {},
+}

@@ -1,0 +1,124 @@
+/** Reading entries: the newest version of each, inside a scope. */
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/directory/registers'
+import { placeName } from '#modules/directory/agencies'
+import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
+import { findRegister } from '#procedures/definitions'
+
+export type Entry = ReturnsOf<typeof contract.putEntry>
+type Read = ReturnsOf<typeof contract.getEntry>
+
+const columns = sql`e.id, e.organisation_id, ${placeName(sql`e.organisation_id`)} as "organisationName", e.answers, e.until_on as until, e.version`
+
+export const list = (ctx: Context, node: Node, register: string, query: QueryOf<typeof contract.listEntries>) =>
+  listAmong(ctx, new Scope(node.path).covers(sql`e.path`), register, query)
+
+/** What everybody may read. @param of an organisation whose entries alone are wanted */
+export const listOpen = (ctx: Context, register: string, { of, ...query }: QueryOf<typeof contract.listOpenEntries>) =>
+  listAmong(ctx, of === undefined ? sql`true` : sql`e.organisation_id = ${of}`, register, query)
+
+export const getOpen = (ctx: Context, register: string, id: string): Promise<Entry> =>
+  ctx.get(sql<Entry>`select ${columns} from registers.entry e where e.id = ${id} and ${inUse(register)}`)
+
+async function listAmong(
+  ctx: Context,
+  among: RawBuilder<unknown>,
+  register: string,
+  { q, ended, cursor, limit }: QueryOf<typeof contract.listEntries>,
+) {
+  // As the tree has them: each place with what it has, and shifts in the order of their days.
+  if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
+  const order = (entry: string) =>
+    sql`${sql.ref(`${entry}.path`)}, coalesce(${sql.ref(`${entry}.until_on`)}, 'infinity'), ${sql.ref(`${entry}.name`)}, ${sql.ref(`${entry}.id`)}`
+  const last = sql`(select ${order('l')} from registers.entry l where l.latest and l.id = ${cursor})`
+  const words = (q ?? '').toLowerCase().split(/\s+/).filter(Boolean)
+  const found = sql.join(
+    [
+      sql`e.register = ${register} and e.latest and not e.gone and ${among}`,
+      ...(ended === undefined ? [sql`(e.until_on is null or e.until_on >= platform.today())`] : []),
+      ...words.map((word) => sql`(position(${word} in e.found_by) > 0 or position(${word} in ${placeName(sql`e.organisation_id`)}) > 0)`),
+    ],
+    sql` and `,
+  )
+  const [rows, { total }] = await Promise.all([
+    ctx.query(sql<Entry>`
+      select ${columns} from registers.entry e where ${found}
+        and ${cursor === undefined ? sql`true` : sql`(${order('e')}) > ${last}`} order by ${order('e')} limit ${limit + 1}`),
+    ctx.get(sql<{ total: number }>`select count(*)::int as total from registers.entry e where ${found}`),
+  ])
+  return { ...pageBy(rows, limit, ({ id }) => id), total }
+}
+
+/** @throws DomainError NOT_FOUND */
+export async function get(ctx: Context, node: Node, register: string, id: string): Promise<Read> {
+  const versions = await ctx.query(sql<Entry & { on: string; byName: string }>`
+    select ${columns}, e.on_day as "on", e.by_name from registers.entry e
+    where e.id = ${id} and e.register = ${register} and ${new Scope(node.path).covers(sql`e.path`)} order by e.version desc`)
+  const [latest] = versions
+  if (latest === undefined) throw new DomainError('NOT_FOUND')
+  const { on: _on, byName: _byName, ...entry } = latest
+  return { ...entry, changes: versions.map(({ answers, until, version, on, byName }) => ({ answers, until, version, on, byName })) }
+}
+
+/** What others may choose in an answer. */
+export interface Offered {
+  entryId: string
+  name: string
+  organisationId: string
+  organisationName: string
+}
+
+/** An entry that is an agency itself is told by what it belongs to. */
+const whose = sql`coalesce((select a.parent_id from agencies.agency a where a.id = e.id), e.organisation_id)`
+const offered = sql`e.id as "entryId", e.name, e.organisation_id, ${placeName(whose)} as "organisationName"`
+/** SQL: the entry `e` holds today. */
+export const current = sql`e.latest and not e.gone and (e.until_on is null or e.until_on >= platform.today())`
+export const inUse = (register: string) => sql`e.register = ${register} and ${current}`
+
+const mostOffered = 100
+
+/** What an entry says under one question holds this name. */
+interface Naming {
+  key: string
+  name: string
+}
+const names = (naming: Naming | undefined) =>
+  naming === undefined ? sql`true` : sql`position(${naming.name} in coalesce(e.answers ->> ${naming.key}, '')) > 0`
+
+/** @param near a path: what lies on the same branch of the tree stands first, but neighbouring stations before offices far above @param of an organisation whose entries alone are wanted */
+export const listOffered = (
+  ctx: Context,
+  register: string,
+  {
+    counties,
+    q,
+    near,
+    of,
+    naming,
+  }: Record<'near' | 'of' | 'q', string | undefined> & { counties: readonly string[] | undefined; naming: Naming | undefined },
+): Promise<Offered[]> =>
+  isOffered(register)
+    ? ctx.query(sql<Offered>`
+        select ${offered} from registers.entry e where ${inUse(register)}
+          and ${counties === undefined ? sql`true` : sql`e.county = any(${counties}::text[])`}
+          and ${names(naming)} and ${of === undefined ? sql`true` : sql`e.organisation_id = ${of}`}
+          and ${q === undefined ? sql`true` : sql`(position(${q.toLowerCase()} in e.found_by) > 0 or position(${q} in ${placeName(sql`e.organisation_id`)}) > 0)`}
+        order by starts_with(e.path, ${(register === 'stations' ? near?.replace(/[^/]+\/$/, '') : undefined) ?? ''}) desc, starts_with(${near ?? ''}, e.path) desc,
+          length(e.path) desc, e.path, e.name limit ${mostOffered}`)
+    : Promise.resolve([])
+
+export const findOffered = async (
+  ctx: Context,
+  register: string,
+  id: string,
+  naming?: Naming,
+): Promise<(Offered & Pick<Entry, 'until'>) | undefined> =>
+  isOffered(register)
+    ? ctx.find(
+        sql<
+          Offered & Pick<Entry, 'until'>
+        >`select ${offered}, e.until_on as until from registers.entry e where e.id = ${id} and ${inUse(register)} and ${names(naming)}`,
+      )
+    : undefined
+
+const isOffered = (register: string): boolean => findRegister(register)?.offered === true

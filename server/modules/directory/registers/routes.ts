@@ -1,0 +1,76 @@
+import { agencyId, findPlaces } from '#modules/directory/agencies'
+import type { ReturnsOf } from '#contract/operation'
+import * as contract from '#contract/directory/registers'
+import { holds, isAgency } from '#contract/roles'
+import { type Context, DomainError, handle, type Handled, type Node, Scope, type Services, sql } from '#platform'
+import { findRegister, registers } from '#procedures/definitions'
+import { get, getOpen, list, listOpen } from './read.ts'
+import { put, putAll, undo } from './write.ts'
+
+const offered = registers.map(({ keptBy = null, isPlace = false, open = false, offered: _offered, ...register }) => ({
+  ...register,
+  keptBy,
+  isPlace,
+  open,
+}))
+
+/** @throws DomainError NOT_FOUND for one that there is not, or that is not kept here */
+function registerAt(node: Node, code: string) {
+  const register = findRegister(code)
+  if (register === undefined || (register.keptBy !== undefined && (register.keptBy === 'agencies') !== isAgency(node)))
+    throw new DomainError('NOT_FOUND')
+  return register
+}
+
+/**
+ * The same for whoever reads, with the place whose entries they get. The party committee of a province, prefecture or county reads the stations of its area, of
+ * which everybody may read each. @throws DomainError NOT_FOUND
+ */
+export async function toRead(ctx: Context, node: Node, code: string) {
+  const isArea = node.kind === 'LOCAL_COMMITTEE' && findRegister(code)?.isPlace === true
+  const [place = node] = isArea ? await findPlaces(ctx, [agencyId(`${node.county}000000`)]) : []
+  return { place, register: registerAt(place, code) }
+}
+
+/** The same for whoever writes. What an office says of itself is for its head. @throws DomainError NOT_FOUND, NOT_ALLOWED */
+export function toKeep(ctx: Context, node: Node, code: string) {
+  const register = registerAt(node, code)
+  if (register.isPlace === true && !holds(ctx.post.role, 'change:agency', ctx.post.node.id === node.id))
+    throw new DomainError('NOT_ALLOWED')
+  return register
+}
+
+/** @throws DomainError NOT_FOUND for one that is not for everybody */
+function openAt(code: string): string {
+  if (findRegister(code)?.open !== true) throw new DomainError('NOT_FOUND')
+  return code
+}
+
+export const routes = (services: Services): Handled[] => [
+  handle(contract.listRegisters, () => Promise.resolve({ items: offered as ReturnsOf<typeof contract.listRegisters>['items'] })),
+  handle(contract.listEntries, async (ctx, { node, params, query }) => {
+    const { place, register } = await toRead(ctx, node, params.register)
+    return list(ctx, place, register.code, query)
+  }),
+  handle(contract.getEntry, async (ctx, { node, params }) => {
+    const { place, register } = await toRead(ctx, node, params.register)
+    return get(ctx, place, register.code, params.entryId)
+  }),
+  handle(contract.listOpenEntries, (ctx, { params, query }) => listOpen(ctx, openAt(params.register), query)),
+  handle(contract.getOpenEntry, (ctx, { params }) => getOpen(ctx, openAt(params.register), params.entryId)),
+  handle(contract.putEntry, async (ctx, { node, params: { register, entryId }, body }) => {
+    await put(ctx, services, node, toKeep(ctx, node, register), entryId, body)
+    const { changes: _changes, ...entry } = await get(ctx, node, register, entryId)
+    return entry
+  }),
+  handle(contract.putEntries, async (ctx, { node, params, body }) => ({
+    verdicts: await putAll(ctx, services, node, toKeep(ctx, node, params.register), params.batchId, body),
+  })),
+  handle(contract.undoEntries, (ctx, { node, params }) => undo(ctx, services, node, toKeep(ctx, node, params.register), params.batchId)),
+  handle(contract.listBatches, async (ctx, { node, params }) => ({
+    items: await ctx.query(sql<{ id: string; on: string; byName: string; rows: number }>`
+      select batch_id as id, min(on_day) as "on", min(by_name) as "byName", count(*)::int as rows from registers.entry
+      where batch_id is not null and latest and register = ${registerAt(node, params.register).code} and ${new Scope(node.path).covers(sql`path`)}
+      group by batch_id order by "on" desc, id desc limit 5`),
+  })),
+]

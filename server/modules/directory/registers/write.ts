@@ -1,0 +1,382 @@
+/** Writing entries, one by one or from a sheet. Each change is a new version; nothing is overwritten. */
+import { randomUUID } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/directory/registers'
+import { cut } from '#contract/characters'
+import { Day } from '#contract/schemas'
+import { spell } from '#modules/directory/areas'
+import { findPlacesNamed, sayOfAgencies } from '#modules/directory/agencies'
+import { type Context, DomainError, insert, inTurn, type Node, Scope, type Sentence, type Services, sql, wrong } from '#platform'
+import {
+  amiss,
+  type Answers,
+  type Carried,
+  type Cell,
+  cellOf,
+  filled,
+  headOf,
+  isMember,
+  nameField,
+  type Register,
+  untilHead,
+} from '#procedures'
+import { findRegister } from '#procedures/definitions'
+import { dayOf } from '#rules'
+import { asPolygon, misplaced } from './spatialQueries.ts'
+
+type Defined = Register<Carried>
+/** The platform keeps the names of places in mind. */
+type Forgetting = Pick<Services, 'forget'>
+type Row = BodyOf<typeof contract.putEntries>['rows'][number]
+type Verdict = ReturnsOf<typeof contract.putEntries>['verdicts'][number]
+
+interface Stored {
+  county: string
+  id: string
+  version: number
+  organisationId: string
+  name: string
+  answers: Answers
+  until: string | null
+  gone: boolean
+  batchId: string | null
+}
+
+interface New {
+  id: string
+  place: Pick<Node, 'id' | 'county' | 'path'>
+  answers: Answers
+  until: string | null
+}
+
+const stored = sql`county, id, version, organisation_id, name, answers, until_on as until, gone, batch_id`
+
+/** Everything it says in words, as somebody may look for it. */
+function foundBy({ fields }: Defined, answers: Answers, name: string): string {
+  const { pinyin, initials } = spell(name)
+  // Degrees are no words: their digits would match any telephone number.
+  const said = Object.entries(answers).filter(([key]) => fields[key]?.type !== 'spot' && fields[key]?.type !== 'outline')
+  const words = said.flatMap(([key, answer]) =>
+    [answer].flat().flatMap((one) => {
+      const option = fields[key]?.options?.[String(one)]
+      return option === undefined ? [isMember(one) ? one.name : String(one)] : [option.zh, option.en]
+    }),
+  )
+  return [...words, pinyin, initials].join(' ').toLowerCase()
+}
+
+function called(register: Defined, answers: Answers): string {
+  const name = answers[nameField(register)]
+  return typeof name === 'string' ? name.trim() : ''
+}
+
+/** The next version of each, after those that are there. */
+export async function write(
+  ctx: Context,
+  services: Forgetting,
+  register: Defined,
+  entries: readonly (New & { before?: Stored | undefined; gone?: true })[],
+  batchId: string | null = null,
+  by: { id: string | null; name: string } = ctx.account,
+): Promise<void> {
+  const known = entries.flatMap(({ before }) => before ?? [])
+  await ctx.query(sql`update registers.entry set latest = false where latest and id = any(${known.map(({ id }) => id)}::uuid[])`)
+  await ctx.query(
+    insert(
+      'registers.entry',
+      entries.map(({ id, place, answers, until, before, gone = false }) => ({
+        county: before?.county ?? place.county,
+        id,
+        version: (before?.version ?? -1) + 1,
+        register: register.code,
+        organisationId: place.id,
+        path: place.path,
+        name: called(register, answers),
+        foundBy: foundBy(register, answers, called(register, answers)),
+        answers,
+        outline: asPolygon(answers['outline']),
+        untilOn: until,
+        gone,
+        batchId,
+        accountId: by.id,
+        byName: by.name,
+      })),
+    ),
+  )
+  if (register.isPlace !== true) return
+  await sayOfAgencies(
+    ctx,
+    entries.map(({ id, answers }) => ({ id, address: '', phone: '', hours: '', ...(answers as { name: string }) })),
+  )
+  ctx.after(() => services.forget())
+}
+
+const longestName = 60
+
+/** Whoever writes in a register waits for whoever is writing there: each then sees the newest version of every entry. */
+const writingOf = (ctx: Context, { code }: Defined) => inTurn(ctx, `register ${code}`)
+
+/** What is wrong with an entry, its name above all: it stands in lists and on signs. */
+function faultIn(ctx: Context, register: Defined, answers: Answers): ReturnType<typeof amiss> {
+  const fault = amiss(register.fields, answers, { today: dayOf(ctx.now) })
+  const length = called(register, answers).length
+  if (length > 0 && length <= longestName) return fault
+  const sentence = { zh: `名称写 1 到 ${longestName} 个字`, en: `A name has 1 to ${longestName} characters` }
+  return fault ?? { key: nameField(register), sentence }
+}
+
+const answersOf = ({ fields }: Defined, answers: Answers, ctx: Context) => filled(fields, answers, dayOf(ctx.now))
+
+const nameTaken = (name: string, ended: boolean): Sentence =>
+  ended
+    ? {
+        zh: `以前有过“${name}”，已经停用。还是它就更正那一条，不是就换个名称，比如写上年份。`,
+        en: `There was a “${name}” here, which has ended. Correct that one, or give this one another name, with the year for example.`,
+      }
+    : {
+        zh: `这里已经有“${name}”了。是同一个就更正那一条，不是就换个叫得开的名称。`,
+        en: `There is a “${name}” here already. Correct that one, or give this one a name of its own.`,
+      }
+
+/** One entry. The same again is no change. @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION */
+export async function put(
+  ctx: Context,
+  services: Forgetting,
+  node: Node,
+  register: Defined,
+  id: string,
+  body: BodyOf<typeof contract.putEntry>,
+): Promise<void> {
+  const elsewhere = misplaced(register.code, node)
+  if (elsewhere !== undefined) throw wrong('INVALID', 'params.organisationId', elsewhere.zh, elsewhere.en)
+  const fault = faultIn(ctx, register, body.answers)
+  if (fault !== undefined) throw wrong('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
+  const answers = answersOf(register, body.answers, ctx)
+  const name = called(register, answers)
+  await writingOf(ctx, register)
+  const rows = await ctx.query(sql<Stored & { register: string }>`
+    select ${stored}, register from registers.entry where latest and (id = ${id}
+      or (register = ${register.code} and organisation_id = ${node.id} and name = ${name} and not gone)) order by id for update`)
+  const before = rows.find((row) => row.id === id)
+  if (before === undefined && (body.version !== undefined || register.isPlace === true)) throw new DomainError('NOT_FOUND')
+  if (before !== undefined) {
+    if (before.organisationId !== node.id || before.register !== register.code) throw new DomainError('ID_TAKEN')
+    if (isDeepStrictEqual([before.answers, before.until, before.gone], [answers, body.until, false])) return
+    if (body.version === undefined) throw new DomainError('ID_TAKEN')
+    if (body.version !== before.version) throw new DomainError('STALE_VERSION')
+  }
+  const other = rows.find((row) => row.id !== id)
+  if (other !== undefined) {
+    const { zh, en } = nameTaken(name, other.until !== null && other.until < dayOf(ctx.now))
+    throw wrong('INVALID', `body.answers.${nameField(register)}`, zh, en)
+  }
+  await write(ctx, services, register, [{ id, place: node, answers, until: body.until, before }])
+  ctx.happened('registers.entry.written', node, id, { person: null, data: { register: register.code } })
+}
+
+/**
+ * Puts one name in place of another in an answer of an entry, such as whose a shift is. A place speaks for itself.
+ * @throws DomainError WRONG_STATE where the other stands there no more
+ */
+export async function replaceName(ctx: Context, id: string, key: string, from: string, to: string): Promise<void> {
+  const kept = await ctx.find(sql<{ register: string }>`select register from registers.entry where id = ${id} limit 1`)
+  const register = findRegister(kept?.register ?? '')
+  if (register?.isPlace === true) return
+  if (register !== undefined) await writingOf(ctx, register)
+  const before = await ctx.find(sql<Stored & { path: string }>`
+    select ${stored}, path from registers.entry where latest and not gone and id = ${id}`)
+  if (before === undefined || register === undefined) {
+    const sentence = { zh: '名册里已经没有这一项了。', en: 'The register has no such entry any more.' }
+    throw new DomainError('WRONG_STATE', { sentence })
+  }
+  const { [key]: now } = before.answers
+  const said = typeof now === 'string' ? now : ''
+  if (!said.includes(from)) {
+    const sentence = {
+      zh: `“${before.name}”已经不是${from}的了，现在写着${said}。`,
+      en: `“${before.name}” is not ${from}’s any more: it says ${said}.`,
+    }
+    throw new DomainError('WRONG_STATE', { sentence })
+  }
+  const { organisationId, county, path, until } = before
+  const place = { id: organisationId, county, path }
+  await write(ctx, { forget() {} }, register, [{ id, place, answers: { ...before.answers, [key]: said.replace(from, to) }, until, before }])
+  ctx.happened('registers.entry.written', place, id, { person: null, data: { register: register.code } })
+}
+
+const wrongRow = (zh: string, en: string): Verdict => ({ verdict: 'wrong', why: { zh, en } })
+
+/** What an entry says now and what an older sheet says, where they differ. */
+function newer({ fields }: Defined, now: Pick<Stored, 'answers' | 'until'>, sheet: Pick<Stored, 'answers' | 'until'>): Verdict {
+  const pairs = [
+    ...Object.entries(fields).map(([key, field]) => {
+      const [is, was] = [now, sheet].map(({ answers }) => cellOf(field, answers[key]))
+      return { zh: headOf(field), en: (field.short ?? field.words).en, is, was }
+    }),
+    { zh: untilHead, en: 'Used until', is: now.until, was: sheet.until },
+  ]
+  const said = (cell: Cell | undefined) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))
+  const differ = pairs.filter(({ is, was }) => said(is) !== said(was))
+  return {
+    verdict: 'newer',
+    why: {
+      zh: `导出后改过。${differ.map(({ zh, is, was }) => `${zh}：现在是“${said(is)}”，表里是“${said(was)}”`).join('；')}`,
+      en: `Changed since the sheet was made. ${differ.map(({ en, is, was }) => `${en}: now “${said(is)}”, in the sheet “${said(was)}”`).join('; ')}`,
+    },
+  }
+}
+
+/** @param body `asks` holds for all its rows */
+export async function putAll(
+  ctx: Context,
+  services: Forgetting,
+  node: Node,
+  register: Defined,
+  batchId: string,
+  { rows, asks, trial }: BodyOf<typeof contract.putEntries>,
+): Promise<Verdict[]> {
+  const results = await putRows(ctx, services, node, register, batchId, { rows: rows.map((row) => ({ ...row, asks })), trial })
+  return results.map(({ verdict, why }) => ({ verdict, why }))
+}
+
+/** A row of a sheet. `asks` are the fields that its sheet has a column for; the others keep their stored value. */
+export type RegisterRow = Row & { asks: readonly string[] }
+
+/**
+ * Checks each row by itself and stores the valid ones, unless `trial` is set. An entry is identified by its organisation and its name.
+ * @returns per row its verdict; for an added or changed row also the id of the entry
+ */
+export async function putRows(
+  ctx: Context,
+  services: Forgetting,
+  node: Node,
+  register: Defined,
+  batchId: string,
+  { rows, trial }: { rows: readonly RegisterRow[]; trial: boolean },
+): Promise<(Verdict & { entryId?: string })[]> {
+  if (!trial) await writingOf(ctx, register)
+  // A place is known by its own name.
+  const unitOf = ({ unit, answers }: Row) => (register.isPlace === true ? called(register, answers) : unit)
+  const units = Map.groupBy(await findPlacesNamed(ctx, node, rows.map(unitOf)), ({ name }) => name)
+  const known = new Map(
+    (
+      await ctx.query(sql<Stored>`
+        select ${stored} from registers.entry where latest and not gone and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)}
+          and name = any(${rows.map(({ answers }) => called(register, answers))}::text[]) order by id for update`)
+    ).map((row) => [`${row.organisationId} ${row.name}`, row]),
+  )
+  const seen = new Set<string>()
+  const entries: (New & { before: Stored | undefined })[] = []
+  const verdicts = rows.map((row): Verdict & { entryId?: string } => {
+    const judged = judge(row)
+    if ('why' in judged) return judged
+    entries.push(judged)
+    return { verdict: judged.before === undefined ? 'added' : 'changed', why: null, entryId: judged.id }
+  })
+  if (!trial && entries.length > 0) {
+    await write(ctx, services, register, entries, batchId)
+    ctx.happened('registers.sheet.written', node, batchId, { person: null, rows: entries.length, data: { register: register.code } })
+  }
+  return verdicts
+
+  function judge(row: RegisterRow): Verdict | (New & { before: Stored | undefined }) {
+    const { answers: said, asks } = row
+    const unit = unitOf(row)
+    const places = unit === '' || unit === node.name ? [node] : (units.get(unit) ?? [])
+    const [place] = places
+    if (place === undefined)
+      return wrongRow(`本单位和下级里没有“${cut(unit, longestName)}”。`, `There is no “${cut(unit, longestName)}” here or below.`)
+    if (places.length > 1)
+      return wrongRow(
+        `下级里有${places.length}个“${unit}”，请由该单位自己登记。`,
+        `${places.length} places are called “${unit}”: each writes down its own.`,
+      )
+    const elsewhere = misplaced(register.code, place)
+    if (elsewhere !== undefined) return { verdict: 'wrong', why: elsewhere }
+    const before = known.get(`${place.id} ${called(register, said)}`)
+    const kept = Object.entries(before?.answers ?? {}).filter(([key]) => !asks.includes(key))
+    // A sheet knows only the name of a member: as long as that stands, it is who it was.
+    const same = Object.entries(before?.answers ?? {}).filter(([key, was]) => isMember(was) && said[key] === was.name)
+    const whole = { ...Object.fromEntries(kept), ...said, ...Object.fromEntries(same) }
+    const fault = faultIn(ctx, register, whole)
+    if (fault !== undefined) {
+      const { zh, en } = fault.sentence
+      const field = register.fields[fault.key]
+      return wrongRow(`${field === undefined ? '' : headOf(field)}：${zh}`, `${(field?.short ?? field?.words)?.en ?? ''}: ${en}`)
+    }
+    if (typeof row.until === 'string' && !Day.safeParse(row.until).success)
+      return wrongRow(
+        `${untilHead}：请写日历上有的日期，如2026-03-31；一直用就空着`,
+        'Used until: give a day of the calendar, such as 2026-03-31, or leave it empty',
+      )
+    const answers = answersOf(register, whole, ctx)
+    const key = `${place.id} ${called(register, answers)}`
+    if (seen.has(key)) return wrongRow('表里前面已经有同名的一行。', 'An earlier row has the same name.')
+    seen.add(key)
+    if (before === undefined && register.isPlace === true) return wrongRow('没有这个机构。', 'There is no such office.')
+    const until = row.until === undefined ? (before?.until ?? null) : row.until
+    // The same sheet sent again says what it did.
+    if (before !== undefined && isDeepStrictEqual([before.answers, before.until], [answers, until]))
+      return { verdict: before.batchId !== batchId ? 'same' : before.version === 0 ? 'added' : 'changed', why: null }
+    if (before !== undefined && before.batchId !== batchId && row.version !== undefined && row.version !== before.version)
+      return newer(register, before, { answers, until })
+    return { id: before?.id ?? randomUUID(), place, answers, until, before }
+  }
+}
+
+/** Takes a sheet back: entries are as they were before it. What was changed since stays. */
+export async function undo(
+  ctx: Context,
+  services: Forgetting,
+  node: Node,
+  register: Defined,
+  batchId: string,
+): Promise<{ undone: number; kept: number }> {
+  const { undone, kept } = await undoRows(ctx, services, node, register, batchId)
+  if (undone.size + kept === 0) throw new DomainError('NOT_FOUND')
+  return { undone: undone.size, kept }
+}
+
+/** As `undo`. @param entryIds the entries to take back; all of the batch by default @returns the ids of those taken back */
+export async function undoRows(
+  ctx: Context,
+  services: Forgetting,
+  node: Node,
+  register: Defined,
+  batchId: string,
+  entryIds?: readonly string[],
+): Promise<{ undone: Set<string>; kept: number }> {
+  const chosen = entryIds === undefined ? sql`true` : sql`id = any(${entryIds}::uuid[])`
+  await writingOf(ctx, register)
+  const rows = await ctx.query(sql<Stored & { path: string; was: { answers: Answers; until: string | null } | null }>`
+    select ${stored}, path, (select jsonb_build_object('answers', b.answers, 'until', b.until_on) from registers.entry b
+        where b.county = e.county and b.id = e.id and b.version < e.version and b.batch_id is distinct from e.batch_id order by b.version desc limit 1) as was
+    from registers.entry e where batch_id = ${batchId} and ${chosen} and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)} order by id, version for update`)
+  if (rows.length === 0) return { undone: new Set(), kept: 0 }
+  const latest = await ctx.query(
+    sql<Stored>`select ${stored} from registers.entry where latest and id = any(${rows.map(({ id }) => id)}::uuid[])`,
+  )
+  const written = new Map(rows.map((row) => [row.id, row]))
+  // Compared by content, because undoing a later sheet adds a version that says the same.
+  const back = latest.flatMap((now) => {
+    const row = written.get(now.id)
+    return row !== undefined && !now.gone && isDeepStrictEqual([now.answers, now.until], [row.answers, row.until]) ? { ...row, ...now } : []
+  })
+  await write(
+    ctx,
+    services,
+    register,
+    back.map((before) => ({
+      id: before.id,
+      place: { id: before.organisationId, county: before.county, path: before.path },
+      answers: before.was?.answers ?? before.answers,
+      until: before.was?.until ?? null,
+      before,
+      ...(before.was === null ? { gone: true } : {}),
+    })),
+  )
+  ctx.happened('registers.sheet.takenBack', node, batchId, { person: null, rows: back.length, data: { register: register.code } })
+  // A sheet that was sent in parts, or once more, has written some of them twice.
+  return { undone: new Set(back.map(({ id }) => id)), kept: written.size - back.length }
+}

@@ -1,7 +1,0 @@
-import { dutyStates } from '#contract/duties'
-import type { Placement } from '#platform'
-
-export const tables: Placement[] = [
-  { table: 'duties.duty', placement: 'distributed', by: 'county', values: { state: dutyStates }, open: 'no persons' },
-  { table: 'duties.outlook', placement: 'distributed', by: 'county', open: 'no persons' },
-]

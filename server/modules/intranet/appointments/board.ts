@@ -1,0 +1,91 @@
+/** An office's positions and people as the rules want them (rules/intranet/moves.ts). Nothing that is sealed is read here. */
+import { type Fact, factsOf, filesOf, isNear, kinAmong, unitsOf } from '#modules/intranet/cadres'
+import { levels } from '#contract/intranet/personnel'
+import { type Context, type Node, sql } from '#platform'
+import { dayOf, type When } from '#rules'
+import type { Holder, Seat } from '#rules/appointment'
+import { sanctionUntil } from '#rules/grades'
+
+export const rungOf = (level: unknown): number =>
+  Math.max(
+    0,
+    levels.toReversed().findIndex((one) => one === level),
+  )
+export const textOf = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
+export const holdsOn =
+  (day: string) =>
+  ({ from, until }: Pick<Fact, 'from' | 'until'>): boolean =>
+    from <= day && (until === null || day <= until)
+
+/** 金平 of 金平苗族瑶族傣族自治县, as a file names it. */
+const shortly = (area: string): string => area.replace(/(?<=..)(.{1,3}族.*|镇|乡|街道|县|市|区|州)$/u, '')
+
+const sanctions = { WARNING: '警告', DEMERIT: '记过', GRAVE_DEMERIT: '记大过', DEMOTION: '降级撤职', REMOVAL: '降级撤职' } as const
+const lastDayOf = ({ from, until, answers }: Fact): string =>
+  until ?? sanctionUntil(sanctions[answers['sanction'] as keyof typeof sanctions], from)
+
+export async function seatsOf(ctx: Context, office: Node) {
+  const { units, positions } = await unitsOf(ctx, office)
+  const areas = await ctx.query(sql<{ code: string; name: string }>`
+    select code, name from areas.area where code = any(${units.flatMap(({ areaCode }) => areaCode ?? [])}::text[])`)
+  const seats = units.flatMap((unit) => {
+    const own = positions.filter(({ unitId }) => unitId === unit.id)
+    const area = areas.find(({ code }) => code === unit.areaCode)?.name ?? (unit.kind === 'TOWNSHIP' ? unit.name : undefined)
+    return own.map((position): Seat & { position: typeof position } => {
+      const { id, unitId, name, level, places, reportsTo, leads, guarded, abolishedOn } = position
+      const region = area !== undefined && leads && level === unit.level ? shortly(area) : null
+      return {
+        id,
+        unitId,
+        name: `${unit.name}${name}`,
+        rung: rungOf(level),
+        places,
+        reportsTo,
+        leads,
+        guarded,
+        region,
+        abolished: abolishedOn !== null,
+        position,
+      }
+    })
+  })
+  return { units, seats: seats.toSorted((a, b) => Number(a.abolished) - Number(b.abolished)) }
+}
+
+export async function boardOf(ctx: Context, office: Node) {
+  const when: When = { on: dayOf(ctx.now), at: office.county }
+  const files = await filesOf(ctx, office)
+  const facts = Map.groupBy(
+    await factsOf(ctx, office, ['PARTICULARS', 'OFFICE', 'REGISTRATION', 'KIN', 'SANCTION']),
+    (fact) => `${fact.cadreId} ${fact.kind}`,
+  )
+  const of = (id: string, kind: Fact['kind']) => facts.get(`${id} ${kind}`) ?? []
+  const now = (id: string, kind: Fact['kind']) => of(id, kind).filter(holdsOn(when.on))
+  const particulars = (id: string) => of(id, 'PARTICULARS').at(-1)?.answers ?? {}
+  const meant = kinAmong(files, (id) => particulars(id)['bornOn'])
+  const holders = files.map(({ id, name }): Holder => ({
+    id,
+    name,
+    offices: of(id, 'OFFICE').map(({ positionId, answers, from, until }) => ({
+      seatId: positionId,
+      rung: rungOf(answers['level']),
+      from,
+      until,
+    })),
+    kin: now(id, 'KIN').flatMap(meant),
+    home: ['nativePlace', 'birthPlace'].map((key) => textOf(particulars(id)[key])).join(' '),
+    sanctionUntil: of(id, 'SANCTION').map(lastDayOf).toSorted().at(-1),
+    trialUntil: now(id, 'OFFICE')
+      .map(({ answers }) => textOf(answers['trialUntil']))
+      .toSorted()
+      .at(-1),
+  }))
+  return { ...(await seatsOf(ctx, office)), holders, when, now, particulars }
+}
+export type Board = Awaited<ReturnType<typeof boardOf>>
+
+/** Files that are not the caller's to work on: their own, and those of relatives. */
+export async function nearOnes(ctx: Context, office: Node): Promise<Set<string>> {
+  const near = await ctx.query(sql<{ id: string }>`select id from cadres.file f where node_id = ${office.id} and ${isNear(ctx)}`)
+  return new Set(near.map(({ id }) => id))
+}

@@ -1,0 +1,134 @@
+/** Who fills which position, what moves would change, and the end of a position. */
+import { exported, look } from '#modules/intranet/cadres'
+import { moveByItself, readWhole } from '#modules/core/cases'
+import type * as contract from '#contract/intranet/appointments'
+import type { ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import { type Call, cannot, type Context, DomainError, inTurn, type Node, type Services, sql, type TasksOf, wrong } from '#platform'
+import { findingsOf, kinInLine } from '#rules/appointment'
+import { type Board, boardOf, nearOnes } from './board.ts'
+
+/** Whoever changes who may hold a position, or who does, waits for the others of the office. A case is locked before this, never after. */
+export const lockPositions = (ctx: Context, office: Node): Promise<unknown> => inTurn(ctx, `positions ${office.id}`)
+
+const holdersOf = ({ holders, now }: Board, positionId: string) =>
+  holders.filter(({ id }) => now(id, 'OFFICE').some((fact) => fact.positionId === positionId))
+
+/** Without those of which the caller is one, or a relative. */
+async function kinToPart(ctx: Context, office: Node, { seats, holders, when }: Board) {
+  const near = await nearOnes(ctx, office)
+  return kinInLine(
+    seats,
+    holders.filter(({ id }) => !near.has(id)),
+    when,
+  ).map(({ sentence }) => sentence)
+}
+
+export async function getEstablishment(ctx: Context, office: Node): Promise<ReturnsOf<typeof contract.getEstablishment>> {
+  const board = await boardOf(ctx, office)
+  const kin = await kinToPart(ctx, office, board)
+  if (kin.length > 0) await exported(ctx, office, 'APPOINTMENT', ['CAREER', 'FAMILY'], null)
+  const there = board.holders.map(({ id }) => [...board.now(id, 'OFFICE'), ...board.now(id, 'REGISTRATION')])
+  return {
+    units: board.units.map((unit) => ({ ...unit, filled: there.filter((facts) => facts.some(({ unitId }) => unitId === unit.id)).length })),
+    items: board.seats.map(({ position, name }) => ({
+      ...position,
+      title: name,
+      holders: holdersOf(board, position.id).map((holder) => holder.name),
+    })),
+    kin,
+  }
+}
+
+export async function simulate(
+  ctx: Context,
+  services: Services,
+  { node, body: { moves } }: Call<typeof contract.simulateMoves>,
+): Promise<ReturnsOf<typeof contract.simulateMoves>> {
+  const board = await boardOf(ctx, node)
+  const { seats, holders, when } = board
+  for (const [n, { cadreId, positionId }] of moves.entries()) {
+    if (moves.slice(0, n).some((move) => move.cadreId === cadreId))
+      throw wrong('INVALID', `body.moves.${n}.cadreId`, '同一个人只能调整一次，请去掉一行。', 'Each person moves once: take one line out.')
+    if (positionId !== null && !seats.some(({ id }) => id === positionId))
+      throw wrong(
+        'INVALID',
+        `body.moves.${n}.positionId`,
+        '本级没有这个职位，请从列表里选。',
+        'This office has no such position: choose from the list.',
+      )
+    // The findings tell of these parts, so it is a look.
+    await look(ctx, services, node, cadreId, 'APPOINTMENT', { only: ['BASIC', 'CAREER', 'CONDUCT', 'FAMILY'] })
+  }
+  const found = findingsOf(
+    seats,
+    holders,
+    moves.map(({ cadreId, positionId, keeps }) => ({ holderId: cadreId, seatId: positionId, keeps })),
+    when,
+  )
+  const changes = seats.flatMap(({ id, name, places }) => {
+    const before = holdersOf(board, id).map((holder) => holder.id)
+    const stay = before.filter((holder) => !moves.some(({ cadreId, keeps }) => cadreId === holder && !keeps))
+    const after = new Set([...stay, ...moves.flatMap((move) => (move.positionId === id ? [move.cadreId] : []))]).size
+    return after === before.length ? [] : [{ id, title: name, places, before: before.length, after }]
+  })
+  return { findings: found.map(({ holderId, weight, sentence }) => ({ cadreId: holderId, weight, sentence })), changes }
+}
+
+/** Appointments to a position that have not ended. */
+export const runningFor = (ctx: Context, { county }: Node, positionId: string, lock = false) =>
+  ctx.query(sql<{ id: string; county: string; procedure: string; version: number }>`
+    select id, county, procedure, version from cases.case
+    where county = ${county} and about_id = ${positionId} and procedure = 'cadre-appointment' and closed_on is null order by id ${lock ? sql`for update` : sql``}`)
+
+/** Positions below it report to the one above. Twice is once. @throws DomainError WRONG_STATE while somebody holds it */
+export async function abolish(ctx: Context, services: Services, office: Node, id: string): Promise<void> {
+  await runningFor(ctx, office, id, true)
+  await lockPositions(ctx, office)
+  const board = await boardOf(ctx, office)
+  const seat = board.seats.find((one) => one.id === id)
+  if (seat === undefined) throw new DomainError('NOT_FOUND')
+  if (seat.abolished) return
+  const held = holdersOf(board, id).length
+  if (held > 0)
+    throw cannot(
+      'WRONG_STATE',
+      `还有${held}人担任${seat.name}。请先调任，或在档案里登记免职。`,
+      `${seat.name} is still held by ${held}: move them first, or end the office in their file.`,
+    )
+  await ctx.query(
+    sql`update cadres.position set abolished_on = ${board.when.on}, version = version + 1 where county = ${office.county} and id = ${id}`,
+  )
+  await ctx.query(
+    sql`update cadres.position set reports_to = ${seat.reportsTo}, version = version + 1 where county = ${office.county} and reports_to = ${id}`,
+  )
+  ctx.happened('appointments.position.abolished', office, id)
+  for (const running of await runningFor(ctx, office, id))
+    await moveByItself(
+      ctx,
+      services,
+      await readWhole(ctx, services, sql`k.county = ${office.county} and k.id = ${running.id}`, true),
+      'lapse',
+    )
+}
+
+/** Who they are is said on the page, where the look is recorded. */
+export const kinTasks: TasksOf = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'keep:personnel', true)) return []
+  const { length } = await kinToPart(ctx, post.node, await boardOf(ctx, post.node))
+  if (length === 0) return []
+  return [
+    {
+      key: `appointments kin ${post.node.id}`,
+      kind: 'appointments.kin',
+      title: { zh: `${length}对亲属应当任职回避`, en: `Kin who must not serve together: ${length}` },
+      note: { zh: '调整其中一方的职位。', en: 'One of each two moves to another position.' },
+      act: { zh: '看是谁', en: 'See who' },
+      href: '/console/establishment',
+      postId: post.id,
+      since: null,
+      due: null,
+    },
+  ]
+}

@@ -1,0 +1,29 @@
+/** 干部任免审批表 of an appointment: the file, with what the motion proposes and what was decided. */
+import { approvalForm } from '#modules/intranet/cadres'
+import { readAt } from '#modules/core/cases'
+import type * as contract from '#contract/intranet/appointments'
+import { type Call, type Context, DomainError, type Services } from '#platform'
+import { isChosen } from '#procedures'
+import { textOf } from './board.ts'
+import { idIn } from './people.ts'
+
+export async function appointmentForm(ctx: Context, services: Services, { node, params, query }: Call<typeof contract.getAppointmentForm>) {
+  const {
+    procedure,
+    life: { answers },
+  } = (await readAt(ctx, services, node, params.caseId)).whole
+  if (procedure !== 'cadre-appointment') throw new DomainError('NOT_FOUND')
+  const { position, leaves, grounds, outcome, decidedOn } = answers
+  return approvalForm(
+    ctx,
+    services,
+    node,
+    { cadreId: idIn(answers, 'candidate'), purpose: 'APPOINTMENT', format: query.format },
+    {
+      toHold: [position].find(isChosen)?.name ?? '',
+      toLeave: textOf(leaves),
+      reason: textOf(grounds),
+      ...(outcome === 'PASSED' && { approval: `${textOf(decidedOn)}会议讨论决定，同意。` }),
+    },
+  )
+}

@@ -1,0 +1,68 @@
+/** 任前公示: the one text of an appointment that leaves the intranet, and how long it has stood outside. */
+import { randomUUID } from 'node:crypto'
+import { look } from '#modules/intranet/cadres'
+import { moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { ethnicities } from '#contract/codes'
+import { sexes } from '#contract/intranet/personnel'
+import { release, shownSince } from '#modules/core/exchange'
+import { type Context, type Node, type Services, sql, wrong } from '#platform'
+import { type Answers, isChosen } from '#procedures'
+import { dayOf, tooPersonal } from '#rules'
+import { noticeDays, noticeUntil } from '#rules/appointment'
+import { holdsOn, textOf } from './board.ts'
+import { idIn } from './people.ts'
+
+/** It names no days: they are counted from its arrival outside. @throws DomainError INVALID where the contact is somebody's own number */
+export async function publish(
+  ctx: Context,
+  office: Node,
+  { id, county, life: { answers } }: Whole,
+  said: Answers,
+  services: Services,
+): Promise<Answers> {
+  const [today, contact] = [dayOf(ctx.now), textOf(said['contact']).trim().replace(/。$/, '')]
+  const why = tooPersonal(contact, today)
+  if (why !== undefined) throw wrong('INVALID', 'body.answers.contact', why.zh, why.en)
+  const { name, sex, facts } = await look(ctx, services, office, idIn(answers, 'candidate'), 'APPOINTMENT', {
+    only: ['BASIC', 'CAREER'],
+    paper: '任前公示',
+  })
+  const particulars = facts.findLast(({ kind }) => kind === 'PARTICULARS')?.answers ?? {}
+  const [born, ethnicity] = [textOf(particulars['bornOn']), ethnicities.find((one) => one === particulars['ethnicity'])]
+  const held = facts.filter(holdsOn(today)).flatMap((fact) => (fact.kind === 'OFFICE' ? [textOf(fact.answers['title'])] : []))
+  const who = [
+    name,
+    sexes.words[sex].zh,
+    ethnicity && ethnicities.words[ethnicity]?.zh,
+    born && `${born.slice(0, 4)}年${Number(born.slice(5, 7))}月生`,
+    held.length > 0 && `现任${held.join('、')}`,
+    `拟任${[answers['position']].find(isChosen)?.name}`,
+  ]
+  const text = `${who.filter(Boolean).join('，')}。公示期为公布次日起${noticeDays(today, county)}个工作日，如有意见，请在公示期内反映：${contact}。`
+  await release(ctx, services, {
+    id,
+    organisationId: office.id,
+    title: '干部任前公示',
+    text,
+    fromOn: today,
+    untilOn: noticeUntil(today, county).day,
+  })
+  return { notice: text }
+}
+
+/** The last day of the notice and how it is counted; nothing until the extranet has said since when it stands. */
+export async function daysOutside(ctx: Context, { id, county }: Whole): Promise<Answers> {
+  const shown = await shownSince(ctx, id)
+  if (shown === undefined) return {}
+  const { day, sentence } = noticeUntil(shown.fromOn, county)
+  return { publicUntil: day > shown.untilOn ? day : shown.untilOn, stood: sentence }
+}
+
+/** The extranet has told the days of a notice: its appointment now waits for the last of them. */
+export async function countNotice(ctx: Context, services: Services, id: string): Promise<void> {
+  const which = sql`k.id = ${id} and k.procedure = 'cadre-appointment'`
+  if ((await ctx.find(sql`select from cases.case k where ${which}`)) === undefined) return
+  const whole = await readWhole(ctx, services, which, true)
+  const days = await daysOutside(ctx, whole)
+  if (days['publicUntil'] !== undefined) await moveByItself(ctx, services, whole, 'shown', randomUUID(), days)
+}

@@ -1,0 +1,56 @@
+/** What waits for a head tells what a file says: to read it is a look, and its outcome leads to the file. */
+import * as contract from '#contract/intranet/cadres'
+import { importLrmx, openFromRoster } from '#contract/intranet/dossier'
+import { type FactKind, partOf } from '#contract/intranet/personnel'
+import { type WatchedWish, watchedWishes } from '#modules/portal/identity'
+import { findNode } from '#modules/directory/organisations'
+import { hashOf, idOf, listAgreed, sql, type TasksOf } from '#platform'
+import { isNear } from './file.ts'
+import { look } from './auditedRead.ts'
+
+const page = '/console/files?purpose=KEEPING'
+
+const ofFile: WatchedWish = {
+  async read(ctx, services, { id: wishId, county, nodeId, operation }, { params: { cadreId = '', factId = null } = {}, body }) {
+    const said = (body ?? {}) as { kind?: FactKind; version?: number }
+    if (operation === openFromRoster.id || (operation === contract.putCadre.id && said.version === undefined)) return true
+    const id = idOf(hashOf([wishId, ctx.account.id]))
+    const file = await ctx.find(sql<{ kind: FactKind | null; isRead: boolean }>`
+      select (select kind from cadres.fact where county = f.county and id = ${factId}::uuid),
+        exists (select from cadres.look where county = f.county and id = ${id}) as is_read
+      from cadres.file f where county = ${county} and id = ${cadreId} and not ${isNear(ctx)}`)
+    const office = await findNode(ctx, nodeId)
+    if (file === undefined || office === undefined) return false
+    const kind = (operation === contract.putFact.id ? said.kind : file.kind) ?? 'PARTICULARS'
+    if (!file.isRead) await look(ctx, services, office, cadreId, 'KEEPING', { only: [partOf[kind]], id })
+    return true
+  },
+  hrefOf: (_wish, { params }) => `${page}&cadre=${params?.['cadreId']}`,
+}
+
+/** The id of the wish will do for the new file. */
+const toForm = ({ id }: { id: string }) => `${page}&lrmx=${id}`
+
+export function watchWishes(): void {
+  for (const { id } of [contract.putCadre, contract.putFact, contract.strikeFact, contract.openSealed, openFromRoster])
+    watchedWishes.set(id, ofFile)
+  watchedWishes.set(importLrmx.id, { read: () => Promise.resolve(true), hrefOf: toForm })
+}
+
+/** A form is not kept while it waits, so whoever asked brings it again. */
+export const toImport: TasksOf = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null) return []
+  const agreed = await listAgreed(ctx, importLrmx.id)
+  return agreed.map((wish) => ({
+    key: `cadres.import ${wish.id}`,
+    kind: 'cadres.import',
+    title: { zh: '负责人已同意，请再选一次同一个 .lrmx 文件', en: 'The head agrees: choose the same .lrmx file again' },
+    note: wish.about,
+    act: { zh: '去导入', en: 'Import it' },
+    href: toForm(wish),
+    postId: post.id,
+    since: null,
+    due: null,
+  }))
+}

@@ -1,0 +1,100 @@
+/** 三龄 of a file against its papers; where they differ, a head decides. */
+import { ages, type decideAge as deciding, type getArchive } from '#contract/intranet/dossier'
+import type { ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import { type Call, cannot, type Context, insert, type Node, sentAgain, sql, type TasksOf, update, wrong } from '#platform'
+import { dayOf, reckonAge } from '#rules'
+import { at, factsOf, getFile, isNear, keepWording } from '../file.ts'
+import type { Paper } from './papers.ts'
+
+type Age = ReturnsOf<typeof getArchive>['ages'][number]
+type Ruling = NonNullable<Age['ruling']> & { cadreId: string; age: Age['age']; considered: string }
+
+/** Reads what is needed of these files once. @returns the three ages of one of them */
+async function reckoning(ctx: Context, office: Node, cadreIds: readonly string[]) {
+  const ofThem = sql`county = ${office.county} and cadre_id = any(${cadreIds}::uuid[])`
+  const papers = await ctx.query(sql<Pick<Paper, 'title' | 'formedOn' | 'states'> & { cadreId: string }>`
+    select cadre_id, title, formed_on, states from cadres.paper where ${ofThem} and states <> '{}' and not struck order by formed_on, id`)
+  const rulings = await ctx.query(sql<Ruling>`
+    select cadre_id, age, day, reason, considered, by_name, (at at time zone 'Asia/Shanghai')::date as "on" from cadres.ruling
+    where ${ofThem} order by at, id`)
+  const [papersBy, rulingsBy, factsBy] = [byFile(papers), byFile(rulings), byFile(await factsOf(ctx, office, ['PARTICULARS'], cadreIds))]
+  return (cadreId: string) =>
+    ages.map((age) => {
+      const fact = factsBy.get(cadreId)?.at(-1)
+      const recorded = (fact?.answers[age] as string | undefined) ?? null
+      const statements = (papersBy.get(cadreId) ?? []).flatMap(({ states: { [age]: says }, title, formedOn }) =>
+        says === undefined ? [] : [{ title, formedOn, says }],
+      )
+      // One more paper that says what another said before it changes nothing.
+      const considered = [...new Set(statements.map(({ says }) => says))].join(' ')
+      const ruling = rulingsBy.get(cadreId)?.findLast((one) => one.age === age) ?? null
+      const isDecided = ruling?.considered === considered && ruling.day === recorded
+      return { age, ...reckonAge(recorded, statements, isDecided, dayOf(ctx.now)), ruling, considered, fact }
+    })
+}
+
+function byFile<Row extends { cadreId: string }>(rows: readonly Row[]): Map<string, Row[]> {
+  const found = new Map<string, Row[]>()
+  for (const row of rows) found.set(row.cadreId, [...(found.get(row.cadreId) ?? []), row])
+  return found
+}
+
+export async function agesOf(ctx: Context, office: Node, cadreId: string): Promise<Age[]> {
+  const all = (await reckoning(ctx, office, [cadreId]))(cadreId)
+  return all.map(({ considered: _considered, fact: _fact, ruling, ...age }) => ({
+    ...age,
+    ruling: ruling && { day: ruling.day, reason: ruling.reason, byName: ruling.byName, on: ruling.on },
+  }))
+}
+
+/** The day that is decided becomes the one on record. @throws DomainError NO_CONFLICT, INVALID */
+export async function decideAge(ctx: Context, { node, params, body }: Call<typeof deciding>): Promise<void> {
+  const { cadreId, rulingId: id } = params
+  const { county } = node
+  await getFile(ctx, node, cadreId, true)
+  const before = await ctx.find(sql<Ruling>`select cadre_id, age, day, reason from cadres.ruling where county = ${county} and id = ${id}`)
+  if (sentAgain(before, { cadreId }, body) !== undefined) return
+  const { state, considered, fact } = (await reckoning(ctx, node, [cadreId]))(cadreId).find(({ age }) => age === body.age) ?? {}
+  if (state !== 'CONFLICT' && state !== 'DECIDED')
+    throw cannot('NO_CONFLICT', '这一项的记载没有不一致，不用认定。', 'The papers do not differ on this: there is nothing to decide.')
+  if (fact === undefined) throw cannot('NO_CONFLICT', '请先登记基本情况，再来认定。', 'Write down the particulars first, then decide.')
+  if (body.day > dayOf(ctx.now)) throw wrong('INVALID', 'body.day', '认定的日期不能晚于今天。', 'The day cannot lie after today.')
+  const byName = ctx.account.name
+  await ctx.query(insert('cadres.ruling', { ...at(node), ...body, id, cadreId, considered, byName }))
+  if (fact.answers[body.age] !== body.day) {
+    await keepWording(ctx, node, fact.id)
+    await ctx.query(update('cadres.fact', { county, id: fact.id }, { answers: { ...fact.answers, [body.age]: body.day }, byName }))
+  }
+  ctx.happened('cadres.age.decided', node, cadreId)
+}
+
+/** A head is asked to decide each file whose papers differ. */
+export const toDecide: TasksOf = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'decide:personnel', true)) return []
+  const files = await ctx.query(sql<{ id: string }>`
+    select f.id from cadres.file f where f.node_id = ${post.node.id} and not ${isNear(ctx)}
+      and f.id in (select cadre_id from cadres.paper where node_id = ${post.node.id} and states <> '{}') order by f.id`)
+  if (files.length === 0) return []
+  const agesIn = await reckoning(
+    ctx,
+    post.node,
+    files.map(({ id }) => id),
+  )
+  return files.flatMap(({ id }) =>
+    agesIn(id)
+      .filter(({ state }) => state === 'CONFLICT')
+      .map(({ age }) => ({
+        key: `cadres.age.${id}.${age}`,
+        kind: 'cadres.age',
+        title: { zh: `一份档案的${ages.words[age].zh}记载不一致`, en: `Papers of a file differ: ${ages.words[age].en.toLowerCase()}` },
+        note: { zh: '请对照材料认定，并写明理由。', en: 'Compare the papers, decide, and say why.' },
+        act: { zh: '去认定', en: 'Decide' },
+        href: `/console/files?cadre=${id}&view=archive&purpose=KEEPING`,
+        postId: post.id,
+        since: null,
+        due: null,
+      })),
+  )
+}

@@ -1,0 +1,122 @@
+/** The catalogue of a person's archive, and its scanned pages. */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import type * as contract from '#contract/intranet/dossier'
+import { paperClasses } from '#contract/intranet/dossier'
+import { holds } from '#contract/roles'
+import {
+  type Call,
+  cannot,
+  type Context,
+  DomainError,
+  type Node,
+  put,
+  save,
+  sentAgain,
+  type Services,
+  sql,
+  type Within,
+  wrong,
+} from '#platform'
+import { dayOf } from '#rules'
+import { getFile } from '../file.ts'
+
+export type Paper = z.output<typeof contract.Paper>
+
+const columns = sql`id, class, title, formed_on, pages, is_copy, source, fact_id, states, version`
+
+/** In the order of the catalogue. */
+export const papersOf = (ctx: Context, { county }: Node, cadreId: string): Promise<Paper[]> =>
+  ctx.query(sql<Paper>`
+    select ${columns}, s.scanned, s.first_unscanned from cadres.paper p, lateral (
+      select count(s.page)::int as scanned, min(n) filter (where s.page is null) as first_unscanned
+      from generate_series(1, p.pages) n left join cadres.scan s on s.county = p.county and s.paper_id = p.id and s.page = n) s
+    where county = ${county} and cadre_id = ${cadreId} and not struck
+    order by array_position(${[...paperClasses]}::text[], class), formed_on, id`)
+
+export async function putPaper(ctx: Context, { node, params, body }: Call<typeof contract.putPaper>): Promise<void> {
+  const { cadreId, paperId: id } = params
+  const { version, ...said } = body
+  const { county } = node
+  await getFile(ctx, node, cadreId, true)
+  const before = await ctx.find(sql<Paper & { cadreId: string; struck: boolean }>`
+    select ${columns}, cadre_id, struck from cadres.paper where county = ${county} and id = ${id} for update`)
+  if (sentAgain(before, { cadreId, struck: false }, said, version) !== undefined) return
+  if (said.formedOn > dayOf(ctx.now))
+    throw wrong('INVALID', 'body.formedOn', '材料形成时间不能晚于今天。', 'A paper cannot have been formed after today.')
+  const later = Object.entries(said.states).find(([, says]) => says > said.formedOn)
+  if (later !== undefined)
+    throw wrong(
+      'INVALID',
+      `body.states.${later[0]}`,
+      '材料记载的时间不能晚于材料形成的时间。',
+      'A paper cannot state a day after it was formed.',
+    )
+  const isOwnFact = sql`select from cadres.fact where county = ${county} and id = ${said.factId} and cadre_id = ${cadreId}`
+  if (said.factId !== null && said.factId !== before?.factId && (await ctx.find(isOwnFact)) === undefined)
+    throw wrong('INVALID', 'body.factId', '这份档案里没有这一项，请从列表里选。', 'This file has no such fact: choose from the list.')
+  // Otherwise a conflict could be typed away, or another paper made the earliest.
+  const stated = Object.entries(before?.states ?? {})
+  const isRestated = stated.some(([age, says]) => said.states[age as keyof Paper['states']] !== says)
+  if (stated.length > 0 && (isRestated || before?.formedOn !== said.formedOn) && !holds(ctx.post.role, 'decide:personnel', true))
+    throw cannot(
+      'DECIDED',
+      '这份材料是“三龄”的依据，它记载的时间和形成时间请负责人更正。',
+      'This paper proves one of the three ages: a head corrects what it states and when it was formed.',
+    )
+  const { last } = await ctx.get(sql<{ last: number }>`
+    select coalesce(max(page), 0) as last from cadres.scan where county = ${county} and paper_id = ${id}`)
+  if (said.pages < last)
+    throw wrong('INVALID', 'body.pages', `已经扫描到第 ${last} 页，页数不能更少。`, `Page ${last} is scanned: it cannot have fewer.`)
+  await ctx.query(save('cadres.paper', before, { county, id }, said, { nodeId: node.id, path: node.path, cadreId }))
+  ctx.happened('cadres.paper.saved', node, cadreId)
+}
+
+/** Twice is once. */
+export async function strikePaper(ctx: Context, { node, params }: Call<typeof contract.strikePaper>): Promise<void> {
+  await getFile(ctx, node, params.cadreId, true)
+  const struck = await ctx.find(sql`
+    update cadres.paper set struck = true, version = version + 1
+    where county = ${node.county} and id = ${params.paperId} and cadre_id = ${params.cadreId} and not struck returning id`)
+  if (struck !== undefined) ctx.happened('cadres.paper.struck', node, params.cadreId)
+}
+
+type AtPage = Pick<Call<typeof contract.putScan>, 'node' | 'params' | 'query'>
+
+/** The file of a page, if it is scanned. @throws DomainError NOT_FOUND, INVALID when the paper has no such page */
+export async function findScan(ctx: Context, { node, params, query: { page } }: AtPage): Promise<string | null> {
+  const { pages, fileId } = await ctx.get(sql<{ pages: number; fileId: string | null }>`
+    select p.pages, s.file_id from cadres.paper p left join cadres.scan s on s.county = p.county and s.paper_id = p.id and s.page = ${page}
+    where p.county = ${node.county} and p.id = ${params.paperId} and p.cadre_id = ${params.cadreId} and not p.struck`)
+  if (page > pages)
+    throw wrong(
+      'INVALID',
+      'query.page',
+      `目录里这份材料只有 ${pages} 页，请先更正页数。`,
+      `The catalogue gives this paper ${pages} pages: correct that first.`,
+    )
+  return fileId
+}
+
+/** The same picture again changes nothing; another takes the place of the one before. */
+export async function putScan({ files }: Services, call: Call<typeof contract.putScan>, within: Within): Promise<void> {
+  const { node, params, query } = call
+  const held = async (ctx: Context, lock = false) => (await getFile(ctx, node, params.cadreId, lock), findScan(ctx, call))
+  await within(held)
+  const bytes: unknown = call.body
+  if (!Buffer.isBuffer(bytes) || !/^(\xFF\xD8\xFF|\x89PNG|RIFF....WEBP)/s.test(bytes.toString('latin1', 0, 12)))
+    throw new DomainError('FILE_TYPE_REFUSED', {
+      status: 415,
+      sentence: { zh: '扫描件请一页存成一张 JPG 或 PNG 图片。', en: 'Save each scanned page as a JPG or PNG picture of its own.' },
+    })
+  const prepared = await files.prepare(bytes)
+  await within(async (ctx) => {
+    const before = await held(ctx, true)
+    if (before !== null && (await files.openHeld(ctx, before)).sha256 === prepared.sha256) return
+    const fileId = randomUUID()
+    await files.keepMade(ctx, { ...prepared, id: fileId, name: `${params.paperId}-${query.page}` })
+    const row = { county: node.county, paperId: params.paperId, page: query.page, path: node.path, fileId }
+    await ctx.query(put('cadres.scan', ['county', 'paperId', 'page'], row))
+    ctx.happened('cadres.scan.saved', node, params.cadreId)
+  })
+}

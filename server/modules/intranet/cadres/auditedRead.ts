@@ -1,0 +1,103 @@
+/** Whatever of a file is shown or taken away: cut to its purpose, on record for the head of the office, and marked with who saw it. */
+import { randomInt, randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import type * as contract from '#contract/intranet/cadres'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { factKinds, opens, type Part, partOf, parts, type Purpose, purposes } from '#contract/intranet/personnel'
+import { comesAfter, type Context, insert, keyOfMoment, type Node, pageOf, type Services, sql } from '#platform'
+import { at, type Fact, factColumns, getFile, isOwn } from './file.ts'
+
+/** Without those that are mistaken for each other. */
+const letters = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
+const clock = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'short' })
+
+/** @returns the watermark */
+async function record(
+  ctx: Context,
+  office: Node,
+  {
+    id = randomUUID(),
+    ...seen
+  }: { id?: string | undefined; cadreId: string | null; purpose: Purpose; parts: readonly Part[]; paper: string | null },
+) {
+  const mark = Array.from({ length: 8 }, () => letters[randomInt(letters.length)]).join('')
+  const { id: accountId, name } = ctx.account
+  const by = { ...ctx.caller, purpose: purposes.words[seen.purpose].zh }
+  async function write(within: Context, paper: string | null) {
+    await within.query(insert('cadres.look', { ...at(office), ...seen, paper, id, accountId, byName: name, mark }))
+    const operation = paper === null ? 'cadres.getCadre' : 'cadres.paper.exported'
+    within.audit({ operation, county: office.county, subjectId: seen.cadreId, rows: 1 }, by)
+  }
+  // A refusal may tell what the file says, though no paper is taken away.
+  ctx.evenIfRefused((again) => write(again, null))
+  await write(ctx, seen.paper)
+  return `${name} ${clock.format(ctx.now)} ${mark}`
+}
+
+/** The opening by which the sealed part of this file is open to the caller now. */
+export const findOpening = (ctx: Context, { county }: Node, cadreId: string) =>
+  ctx.find(sql<{ id: string; until: string }>`
+    select id, until from cadres.opening where county = ${county} and cadre_id = ${cadreId} and account_id = ${ctx.account.id} and until > ${ctx.now}
+    order by until desc limit 1`)
+
+/**
+ * Reads a file for a purpose, and records it.
+ * @param more.only those of the purpose's parts that are needed; default: all, and the sealed one while it is open to the caller
+ * @param more.paper what is made of it and taken away, as the list of exports calls it
+ * @param more.id of the record, where it must be found again
+ * @throws DomainError NOT_FOUND, OWN_FILE
+ */
+export async function look(
+  ctx: Context,
+  { secrets }: Pick<Services, 'secrets'>,
+  office: Node,
+  cadreId: string,
+  purpose: Purpose,
+  more: { only?: readonly Part[]; paper?: string | undefined; id?: string } = {},
+): Promise<z.output<typeof contract.CadreFile>> {
+  const file = await getFile(ctx, office, cadreId)
+  const opening = more.only === undefined && more.paper === undefined ? await findOpening(ctx, office, cadreId) : undefined
+  const { parts: allowed, without } = opens[purpose]
+  const open = parts.filter((part) =>
+    part === 'SEALED' ? opening !== undefined : allowed.includes(part) && (more.only?.includes(part) ?? true),
+  )
+  const rows = await ctx.query(sql<Fact & { sealed: Buffer | null }>`
+    select ${factColumns}, answers_sealed as sealed from cadres.fact
+    where county = ${office.county} and cadre_id = ${cadreId} and kind = any(${factKinds.filter((kind) => open.includes(partOf[kind]))}::text[])
+    order by from_day, id`)
+  const facts = rows.map(({ sealed, answers, ...fact }) => {
+    const all = sealed === null ? answers : (JSON.parse(secrets.open(sealed)) as Fact['answers'])
+    return { ...fact, answers: Object.fromEntries(Object.entries(all).filter(([key]) => !without.includes(`${fact.kind}.${key}`))) }
+  })
+  return {
+    ...file,
+    facts,
+    closed: parts.filter((part) => !open.includes(part)),
+    closedFields: [...without],
+    opening: opening ?? null,
+    watermark: await record(ctx, office, { id: more.id, cadreId, purpose, parts: open, paper: more.paper ?? null }),
+  }
+}
+
+/**
+ * Records that a list of many was read, or with `paper` taken away.
+ * @returns the watermark, which stands across it
+ */
+export const exported = (ctx: Context, office: Node, purpose: Purpose, shown: readonly Part[], paper: string | null): Promise<string> =>
+  record(ctx, office, { cadreId: null, purpose, parts: shown, paper })
+
+/** Newest first. Who looked at the head's own file is for another head. */
+export async function listLooks(
+  ctx: Context,
+  office: Node,
+  { q, exports, cursor, limit }: QueryOf<typeof contract.listFileLooks>,
+): Promise<ReturnsOf<typeof contract.listFileLooks>> {
+  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listFileLooks>['items'][number] & { key: string }>`
+    select ${keyOfMoment(sql`l.at`)} as key, l.id, l.at, l.by_name, f.name, l.purpose, l.parts, l.paper, l.mark from cadres.look l
+    left join cadres.file f on f.county = l.county and f.id = l.cadre_id
+    where l.node_id = ${office.id} and not ${isOwn(ctx)} and ${comesAfter(cursor, { at: sql`l.at`, id: sql`l.id` })}
+      ${exports === undefined ? sql`` : sql`and l.paper is not null`}
+      ${q ? sql`and (l.mark = upper(${q}) or strpos(l.by_name, ${q}) > 0 or strpos(f.name, ${q}) > 0)` : sql``}
+    order by l.at desc, l.id desc limit ${limit + 1}`)
+  return pageOf(rows, limit)
+}

@@ -1,0 +1,26 @@
+import { opens, type Part, parts, type Purpose, purposes } from '#contract/intranet/personnel'
+import { cannot, type Context, type Node, type Services } from '#platform'
+import { look } from './auditedRead.ts'
+
+/**
+ * A look for what makes sense only whole, such as a form: refused where the purpose leaves one of its parts closed.
+ * @param more.needs default: `only`
+ * @throws DomainError NOT_FOR_PURPOSE, and as `look`
+ */
+export function lookAtAll(
+  ctx: Context,
+  services: Pick<Services, 'secrets'>,
+  office: Node,
+  cadreId: string,
+  purpose: Purpose,
+  { needs, ...more }: { only: readonly Part[]; needs?: readonly Part[]; paper?: string },
+): ReturnType<typeof look> {
+  const closed = (needs ?? more.only).find((part) => !opens[purpose].parts.includes(part))
+  if (closed === undefined) return look(ctx, services, office, cadreId, purpose, more)
+  const [why, what] = [purposes.words[purpose], parts.words[closed]]
+  throw cannot(
+    'NOT_FOR_PURPOSE',
+    `因“${why.zh}”查阅，看不到“${what.zh}”。确有需要，请换一个查阅事由。`,
+    `“${why.en}” does not open “${what.en}”. If it is needed, open the file for another purpose.`,
+  )
+}

@@ -1,0 +1,240 @@
+/** Finding files, their archive, the three ages and the form, through HTTP. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { getCadre, listFileLooks, putCadre, putFact, putUnit } from '#contract/intranet/cadres'
+import * as dossier from '#contract/intranet/dossier'
+import { getFile } from '#contract/portal/files'
+import type { QueryIn } from '#contract/operation'
+import { listMyTasks } from '#contract/portal/tasks'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { keepRoster } from '#modules/directory/members'
+import { sql } from '#platform'
+import { agreed } from '../../../test/approvals.ts'
+import { portrait, usualForm } from '../../../test/approvalForm.ts'
+import { openFile, writeFact } from '../../../test/cadres.ts'
+import { approvalFormOf, archiveOf, enterPaper, paperBody, rosterMember } from '../../../test/dossier.ts'
+import { readPdf } from '../../../test/pdf.ts'
+import { formAsLrmx, readLrmx } from './form/lrmx.ts'
+
+let home: OpenTestHouse
+let officer: Person
+let head: Person
+let office: { organisationId: string }
+
+beforeAll(async () => {
+  home = await openTestHouse(undefined, { zone: 'intranet' })
+  officer = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
+  head = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
+  office = { organisationId: home.node('甲县委').id }
+})
+afterAll(() => home.close())
+
+const query = { purpose: 'KEEPING' } as const
+const from = '2020-01-01'
+
+async function fileOf(name: string) {
+  const file = await openFile(officer, home.node('甲县委'), name)
+  await writeFact(officer, file, { kind: 'PARTICULARS', from, answers: { bornOn: '1977-03-12', ethnicity: '01' } })
+  return file
+}
+
+test('files are found by name, pinyin, initials, office and level, page by page; a relative of the reader is not among them', async () => {
+  const [, chief, near] = [await fileOf('安一'), await fileOf('安二'), await fileOf('安三')]
+  await writeFact(officer, chief, { kind: 'OFFICE', from, answers: { title: '甲县财政局局长', level: 'TOWNSHIP_CHIEF' } })
+  await writeFact(officer, chief, { kind: 'OFFICE', from, until: '2021-01-01', answers: { title: '甲镇镇长', level: 'COUNTY_DEPUTY' } })
+  await writeFact(head, near, { kind: 'KIN', from, answers: { relation: '丈夫', name: '陈思远' } })
+  const list = (more: Partial<QueryIn<typeof dossier.listCadres>>) =>
+    officer.call(dossier.listCadres, { params: office, query: { ...query, ...more } })
+  for (const more of [{ q: '安二' }, { q: 'An Er' }, { q: 'ae' }, { q: '财政' }, { level: 'TOWNSHIP_CHIEF' } as const])
+    expect((await list(more)).items).toMatchObject([{ name: '安二', holds: ['甲县财政局局长'], level: 'TOWNSHIP_CHIEF' }])
+  const first = await list({ q: '安', limit: 1 })
+  expect(await list({ q: '安', limit: 1, cursor: first.next ?? '' })).toMatchObject({ items: [{ name: '安一' }], next: null })
+})
+
+test('a file is opened from the roster once, with what the roster knows, and only of a member below the office', async () => {
+  const [own, foreign] = [randomUUID(), randomUUID()]
+  const enter = (branch: string, id: string) =>
+    home.inside((ctx) => keepRoster(ctx, home.house.services.secrets, home.node(branch), [rosterMember(id, '和秀珍')]))
+  await enter('甲村党支部', own)
+  await enter('丙村党支部', foreign)
+  const asked = { params: { ...office, cadreId: randomUUID() }, body: { memberId: own } }
+  for (const _ of [1, 2]) await officer.call(dossier.openFromRoster, asked)
+  expect(await officer.call(getCadre, { params: asked.params, query })).toMatchObject({
+    sex: 'FEMALE',
+    facts: [{ answers: { bornOn: '1990-04-02', ethnicity: '01', joinedOn: '2011-06-28' } }],
+  })
+  const params = { ...office, cadreId: randomUUID() }
+  expect((await officer.refusal(dossier.openFromRoster, { ...asked, params })).code).toBe('HAS_FILE')
+  expect((await officer.refusal(dossier.openFromRoster, { params, body: { memberId: foreign } })).code).toBe('NOT_FOUND')
+})
+
+test('what the archive lacks follows from the facts, and goes when the paper is entered', async () => {
+  const file = await fileOf('白明')
+  const answers = { way: 'FULL_TIME', education: '大学', school: '云南大学法学专业' }
+  const { factId } = await writeFact(officer, file, { kind: 'EDUCATION', from: '1995-09-01', until: '1999-07-01', answers })
+  await writeFact(officer, file, { kind: 'OFFICE', from, answers: { title: '甲镇副镇长', level: 'TOWNSHIP_DEPUTY' } })
+  const lacks = async () => (await archiveOf(officer, file)).missing.map(({ title }) => title)
+  expect(await lacks()).toEqual(['干部履历表', '学历证明（云南大学法学专业）', '干部任免审批表（甲镇副镇长）'])
+  await enterPaper(officer, file, { class: 'C4_1', title: '毕业生登记表', factId, isCopy: true })
+  await enterPaper(officer, file)
+  expect(await lacks()).toEqual(['干部任免审批表（甲镇副镇长）'])
+  const { text } = readPdf((await officer.call(dossier.getArchiveCatalogue, { params: file, query })) as Buffer)
+  expect(text).toMatch(/白明.*共2份4页.*一履历.*干部履历表.*四-1学历学位.*毕业生登记表.*复印件.*十其他.*陈思远/)
+  const foreign = { params: { ...(await fileOf('白亮')), paperId: randomUUID() }, body: paperBody({ factId }) }
+  expect((await officer.refusal(dossier.putPaper, foreign)).fields).toMatchObject([{ path: 'body.factId' }])
+  expect((await officer.refusal(dossier.getArchive, { params: file, query: { purpose: 'GRADE' } })).code).toBe('NOT_FOR_PURPOSE')
+})
+
+test('the form names the unit of a civil servant who holds a grade and no office', async () => {
+  const [file, unitId] = [await fileOf('封雪'), randomUUID()]
+  const body = { name: '甲县水务局', kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment: 5, areaCode: null } as const
+  await officer.call(putUnit, { params: { organisationId: file.organisationId, unitId }, body })
+  await writeFact(officer, file, { kind: 'REGISTRATION', from: '2020-03-01', unitId, answers: { way: 'EXCHANGED' } })
+  await writeFact(officer, file, { kind: 'GRADE', from: '2020-03-01', answers: { grade: 'CLERK_1' } })
+  const { text } = readPdf((await officer.call(dossier.getApprovalForm, { params: file, query: { ...query, format: 'pdf' } })) as Buffer)
+  expect(text).toMatch(/甲县水务局干部，一级科员.*2020.03--甲县水务局干部/s)
+  const { items } = await officer.call(dossier.listCadres, { params: office, query: { ...query, q: '水务局' } })
+  expect(items).toMatchObject([{ holds: ['甲县水务局一级科员'] }])
+})
+
+test('a birthday that differs between two papers: the earliest is proposed, and only the head decides, with a reason', async () => {
+  const file = await fileOf('曹伟')
+  const age = async () => (await archiveOf(officer, file)).ages[0]
+  const waiting = async () => JSON.stringify(await head.call(listMyTasks)).includes(file.cadreId)
+  await enterPaper(officer, file, { states: { bornOn: '1977-03' } })
+  expect([(await age())?.state, await waiting()]).toEqual(['PROVED', false])
+  const league = { title: '入团志愿书', formedOn: '1990-05-04', states: { bornOn: '1975-03-12' } }
+  const paper = await enterPaper(officer, file, league)
+  expect(await age()).toMatchObject({ state: 'CONFLICT', proposed: '1975-03-12', sum: { zh: expect.stringContaining('《入团志愿书》') } })
+  expect(await waiting()).toBe(true)
+  for (const away of [{ states: {} }, { formedOn: '2000-01-01' }])
+    expect((await officer.refusal(dossier.putPaper, { params: paper, body: paperBody({ ...league, ...away, version: 1 }) })).code).toBe(
+      'DECIDED',
+    )
+
+  const ruling = {
+    params: { ...file, rulingId: randomUUID() },
+    body: { age: 'bornOn', day: '1975-03-12', reason: '以最早材料为准' },
+  } as const
+  expect((await officer.refusal(dossier.decideAge, ruling)).status).toBe(403)
+  await head.call(dossier.decideAge, ruling)
+  await head.call(dossier.decideAge, ruling)
+  expect(await age()).toMatchObject({ state: 'DECIDED', ruling: { byName: '罗文英', reason: '以最早材料为准' } })
+  expect((await officer.call(getCadre, { params: file, query })).facts).toMatchObject([{ version: 2, answers: { bornOn: '1975-03-12' } }])
+  expect(await waiting()).toBe(false)
+  // Whoever writes another day over it has the head asked again.
+  await writeFact(head, file, { kind: 'PARTICULARS', from: '2021-01-01', answers: { bornOn: '1977-03-12', ethnicity: '01' } })
+  expect(await waiting()).toBe(true)
+})
+
+test('an archive of 3,000 scanned pages is read a page at a time, each on record, and says where to go on scanning', async () => {
+  const file = await fileOf('丁宁')
+  const params = await enterPaper(officer, file, { pages: 3002 })
+  const body = await portrait()
+  for (const _ of [1, 2]) await officer.call(dossier.putScan, { params, query: { page: 1 }, body })
+  const { fileId } = await home.inside((ctx) =>
+    ctx.get(sql<{ fileId: string }>`
+      insert into cadres.scan (county, paper_id, page, path, file_id)
+      select county, paper_id, n, path, file_id from cadres.scan, generate_series(2, 3000) n where paper_id = ${params.paperId} returning file_id`),
+  )
+  const archive = await archiveOf(officer, file)
+  expect(archive.papers).toMatchObject([{ scanned: 3000, firstUnscanned: 3001 }])
+  expect(JSON.stringify(archive).length).toBeLessThan(3000)
+  const looks = async () => (await head.call(listFileLooks, { params: office, query: { q: '丁宁' } })).items.length
+  const before = await looks()
+  expect(((await officer.call(dossier.getScan, { params, query: { ...query, page: 3000 } })) as Buffer).toString('hex', 0, 2)).toBe('ffd8')
+  expect(await looks()).toBe(before + 1)
+  const refusals = [
+    await officer.refusal(dossier.getScan, { params, query: { ...query, page: 3001 } }),
+    await officer.refusal(dossier.getScan, { params: { ...params, ...(await fileOf('丁静')) }, query: { ...query, page: 1 } }),
+    await officer.refusal(getFile, { params: { fileId } }),
+    await officer.refusal(dossier.putScan, { params, query: { page: 3003 }, body }),
+    await officer.refusal(dossier.putScan, { params, query: { page: 3001 }, body: Buffer.from('%PDF-1.4') }),
+    await officer.refusal(dossier.putPaper, { params, body: paperBody({ pages: 5, version: 1 }) }),
+  ]
+  expect(refusals.map(({ code }) => code)).toEqual(['NOT_SCANNED', 'NOT_FOUND', 'NOT_FOUND', 'INVALID', 'FILE_TYPE_REFUSED', 'INVALID'])
+})
+
+test('a form comes in after a preview, once, and goes out saying the same; each export is on record with its watermark', async () => {
+  const params = { ...office, cadreId: randomUUID() }
+  const form = { ...usualForm, rewards: '2021年6月，经红河州委批准，获优秀共产党员。多次受到表扬。', photo: await portrait() }
+  const body = formAsLrmx(form, '')
+  const { notes } = await officer.call(dossier.importLrmx, { params, query: { trial: 'yes' }, body })
+  expect(notes.slice(1).map(({ zh }) => zh)).toEqual([expect.stringContaining('多次受到表扬')])
+  expect((await officer.refusal(getCadre, { params, query })).code).toBe('NOT_FOUND')
+  for (const _ of [1, 2]) await officer.call(dossier.importLrmx, { params, body })
+  expect((await officer.refusal(dossier.importLrmx, { params: { ...params, cadreId: randomUUID() }, body })).code).toBe('HAS_FILE')
+
+  const { bornIn, ethnicity, joinedPartyIn, fullTime, inService, holds, career, kin } = form
+  expect(await readLrmx(await approvalFormOf(officer, params, 'lrmx'), from)).toMatchObject({
+    bornIn,
+    ethnicity,
+    joinedPartyIn,
+    fullTime,
+    inService,
+    holds,
+    career,
+    kin,
+    rewards: '2021年6月，经红河州委批准，获优秀共产党员。',
+    assessments: '2023年年度考核称职。2024年年度考核优秀。2025年年度考核称职。',
+    filledBy: '陈思远',
+    photo: expect.any(Buffer),
+  })
+  const { text } = readPdf(await approvalFormOf(officer, params, 'pdf'))
+  const { items } = await head.call(listFileLooks, { params: office, query: { q: form.name, exports: 'yes' } })
+  expect(items.map(({ mark }) => text.includes(mark))).toEqual([true, false])
+  const forTravel = await officer.refusal(dossier.getApprovalForm, { params, query: { purpose: 'ABROAD', format: 'xlsx' } })
+  expect(forTravel.code).toBe('NOT_FOR_PURPOSE')
+})
+
+const anew = () => ({ ...office, cadreId: randomUUID() })
+const codeOf = async (asked: ReturnType<Person['ask']>) => ((await asked).body as { code?: string }).code ?? 'done'
+const importing = (form: Partial<typeof usualForm>) => ({ params: anew(), body: formAsLrmx({ ...usualForm, ...form }, '') })
+
+test('nobody gets a second, clean file: by hand, by renaming, from the roster or from a form; a namesake takes a head', async () => {
+  await fileOf('吴刚')
+  const [same, other] = [randomUUID(), randomUUID()]
+  const members = [{ ...rosterMember(same, '吴刚'), bornOn: '1977-03-12' }, rosterMember(other, '吴刚')]
+  await home.inside((ctx) => keepRoster(ctx, home.house.services.secrets, home.node('甲村党支部'), members))
+  const naming = (name: string) => ({ params: anew(), body: { name, sex: 'MALE' } }) as const
+  const renaming = { params: await fileOf('吴钢'), body: { name: '吴刚', sex: 'MALE', version: 1 } } as const
+  const codes = []
+  for (const memberId of [same, other])
+    codes.push(await codeOf(officer.ask(dossier.openFromRoster, { params: anew(), body: { memberId } })))
+  for (const bornIn of ['1977-03', '1985-01'])
+    codes.push(await codeOf(officer.ask(dossier.importLrmx, importing({ name: '吴  刚', bornIn }))))
+  codes.push(await codeOf(officer.ask(putCadre, renaming)))
+  for (const name of ['吴刚', '吴 刚', '吴刚（小）2']) codes.push(await codeOf(officer.ask(putCadre, naming(name))))
+  expect(codes.join(' ').replaceAll('AGREEMENT_NEEDED', 'two')).toBe('HAS_FILE two HAS_FILE two HAS_FILE two two two')
+
+  await fileOf('吴强')
+  const namesake = naming('吴强')
+  for (const { id } of (await head.call(listAgreements)).others)
+    await head.call(decideAgreement, { params: { agreementId: id }, body: { agreed: false, reason: '同一人' } })
+  await agreed(head, () => officer.call(putCadre, namesake))
+  const born = (bornOn: string) =>
+    officer.ask(putFact, {
+      params: { ...namesake.params, factId: randomUUID() },
+      body: { kind: 'PARTICULARS', from, answers: { bornOn, ethnicity: '01' } },
+    })
+  expect([await codeOf(born('1977-03-12')), await codeOf(born('1977-03-13'))]).toEqual(['HAS_FILE', 'done'])
+  await writeFact(head, await fileOf('罗小川'), { kind: 'KIN', from, answers: { relation: '母亲', name: '罗文英' } })
+  expect(await codeOf(head.ask(putCadre, naming('罗小川')))).toBe('OWN_FILE')
+})
+
+test('no new file is kept from a head by one hand: not by the kin on a form, its name, or its link to the roster', async () => {
+  const kinOf = (name: string) => [{ relation: '表姐', name, bornIn: '', politics: '', work: '' }]
+  await fileOf('郑斌')
+  const cousin = importing({ name: '钱进', kin: kinOf('罗文英') })
+  expect.soft(await codeOf(officer.ask(dossier.importLrmx, cousin))).toBe('AGREEMENT_NEEDED')
+  await agreed(head, () => officer.call(dossier.importLrmx, { ...cousin, params: anew() }))
+  expect((await officer.call(dossier.listCadres, { params: office, query: { ...query, q: '钱进' } })).items).toHaveLength(1)
+  const memberId = randomUUID()
+  await home.inside((ctx) => ctx.query(sql`update platform.account set subject_id = ${memberId} where id = ${head.accountId}`))
+  const codes = [await codeOf(officer.ask(dossier.importLrmx, importing({ name: '罗文英', kin: kinOf('郑斌') })))]
+  await writeFact(officer, await fileOf('罗文英'), { kind: 'KIN', from, answers: { relation: '表弟', name: '孙小山' } })
+  for (const body of [{ name: '孙小山' }, { name: '孙大海', memberId }])
+    codes.push(await codeOf(officer.ask(putCadre, { params: anew(), body: { ...body, sex: 'MALE' } })))
+  expect(codes).toEqual(['AGREEMENT_NEEDED', 'AGREEMENT_NEEDED', 'AGREEMENT_NEEDED'])
+})

@@ -1,0 +1,155 @@
+/** Files and their facts, as other modules compute with them. Nothing here records a look: what is shown to somebody goes through auditedRead.ts. */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import { spell } from '#modules/directory/areas'
+import type * as contract from '#contract/intranet/cadres'
+import type { BodyOf } from '#contract/operation'
+import { type FactKind, partOf } from '#contract/intranet/personnel'
+import { innerRoles } from '#contract/roles'
+import { cannot, type Context, insert, type Node, type RawBuilder, save, sentAgain, sql, wrong } from '#platform'
+import type { Answers } from '#procedures'
+
+export type Cadre = z.output<typeof contract.Cadre>
+export type Fact = z.output<typeof contract.CadreFact>
+
+/** The columns by which a row belongs to an office. */
+export const at = ({ county, id, path }: Node) => ({ county, nodeId: id, path })
+
+/** SQL: is the file `f` the caller's own, or that of somebody who names them as kin? A namesake leaves it to a colleague too. Source: 干部人事档案工作条例 11, 31. */
+export function isNear(ctx: Context): RawBuilder<boolean> {
+  const { name = null, subjectId = null } = ctx.caller.account ?? {}
+  return isNearTo(sql`${name}`, sql`${subjectId}`)
+}
+
+/** SQL: is the file `f` the caller's own? Only then is a head kept from who looked: kin can be written into any file by whoever wants to go unseen. */
+export const isOwn = ({ account }: Context): RawBuilder<boolean> =>
+  sql<boolean>`coalesce(f.name = ${account.name} or f.member_id = ${account.subjectId}::uuid, false)`
+
+/** Is one of these files the caller's own, or a relative's? */
+export const isNearAny = async (ctx: Context, county: string, cadreIds: readonly string[]): Promise<boolean> =>
+  (await ctx.query(sql`select from cadres.file f where county = ${county} and id = any(${cadreIds}::uuid[]) and ${isNear(ctx)}`)).length > 0
+
+/** Those who work on files and must leave one of these to a colleague: for `apart` of a case. */
+export async function accountsNear(ctx: Context, office: Node, cadreIds: readonly string[]): Promise<string[]> {
+  const rows = await ctx.query(sql<{ id: string }>`
+    select distinct a.id from platform.post p join platform.account a on a.id = p.account_id, cadres.file f
+    where p.role = any(${innerRoles}::text[]) and f.county = ${office.county} and f.id = any(${cadreIds}::uuid[])
+      and ${isNearTo(sql`a.name`, sql`a.subject_id`)}`)
+  return rows.map(({ id }) => id)
+}
+
+function isNearTo(name: RawBuilder<unknown>, subjectId: RawBuilder<unknown>): RawBuilder<boolean> {
+  const isMine = sql`(mine.name = ${name}::text or mine.member_id = ${subjectId}::uuid)`
+  return sql<boolean>`coalesce(f.name = ${name}::text or f.member_id = ${subjectId}::uuid or exists (
+    select from cadres.fact k left join cadres.file mine on mine.county = k.county and mine.id = k.kin_id
+    where k.county = f.county and k.cadre_id = f.id and k.kind = 'KIN' and (k.answers ->> 'name' = ${name}::text or ${isMine})) or exists (
+    select from cadres.fact k join cadres.file mine on mine.county = k.county and mine.id = k.cadre_id
+    where k.node_id = f.node_id and k.kind = 'KIN' and ${isMine} and (k.kin_id = f.id or k.answers ->> 'name' = f.name)), false)`
+}
+
+export const ownFile = () =>
+  cannot(
+    'OWN_FILE',
+    '本人和亲属的档案不能自己查阅、办理，请交给同事。',
+    'Nobody reads or keeps their own file or a relative’s: leave it to a colleague.',
+  )
+
+/** A file of this office that the caller may work on. @param lock until the transaction ends @throws DomainError NOT_FOUND, OWN_FILE */
+export async function getFile(ctx: Context, office: Node, id: string, lock = false): Promise<Cadre> {
+  const { near, ...file } = await ctx.get(sql<Cadre & { near: boolean }>`
+    select id, name, sex, member_id, version, ${isNear(ctx)} as near from cadres.file f
+    where county = ${office.county} and id = ${id} and node_id = ${office.id} ${lock ? sql`for no key update` : sql``}`)
+  if (near) throw ownFile()
+  return file
+}
+
+export const isOpened = async (ctx: Context, county: string, id: string): Promise<boolean> =>
+  (await ctx.find(sql`select from cadres.file where county = ${county} and id = ${id}`)) !== undefined
+
+/** All files of an office, by name. */
+export const filesOf = (ctx: Context, office: Node): Promise<Cadre[]> =>
+  ctx.query(sql<Cadre>`select id, name, sex, member_id, version from cadres.file where node_id = ${office.id} order by spelt, id`)
+
+/** Opens a file or corrects it. @throws DomainError OWN_FILE, HAS_FILE, ID_TAKEN, STALE_VERSION */
+export async function putFile(
+  ctx: Context,
+  office: Node,
+  id: string,
+  { version, ...said }: BodyOf<typeof contract.putCadre>,
+): Promise<Cadre> {
+  const { county } = office
+  const before = await ctx.find(sql<Cadre & { nodeId: string }>`
+    select id, node_id, name, sex, member_id, version from cadres.file where county = ${county} and id = ${id} for update`)
+  if (before?.nodeId === office.id) await getFile(ctx, office, id)
+  if (sentAgain(before, { nodeId: office.id }, said, version) !== undefined) return getFile(ctx, office, id)
+  if (
+    (await ctx.find(sql`select from cadres.file where county = ${county} and member_id = ${said.memberId} and id <> ${id}`)) !== undefined
+  )
+    throw wrong('HAS_FILE', 'body.memberId', '这位党员已经有档案，请在列表里找。', 'This member has a file already: find it in the list.')
+  const { pinyin, initials } = spell(said.name)
+  await ctx.query(
+    save('cadres.file', before, { county, id }, { ...said, spelt: `${pinyin} ${initials}` }, { nodeId: office.id, path: office.path }),
+  )
+  ctx.happened('cadres.file.saved', office, id)
+  return getFile(ctx, office, id)
+}
+
+export const factColumns = sql`id, cadre_id, kind, from_day as "from", until_day as until, answers, unit_id, position_id, kin_id, by_name, version`
+
+/**
+ * Facts of these kinds, oldest first; the answers of sealed ones are empty.
+ * @param cadreIds default: all files of the office
+ */
+export const factsOf = (ctx: Context, office: Node, kinds: readonly FactKind[], cadreIds?: readonly string[]): Promise<Fact[]> =>
+  ctx.query(sql<Fact>`
+    select ${factColumns} from cadres.fact where county = ${office.county} and node_id = ${office.id} and kind = any(${kinds}::text[])
+    ${cadreIds === undefined ? sql`` : sql`and cadre_id = any(${cadreIds}::uuid[])`} order by from_day, id`)
+
+export interface NewFact extends Partial<Pick<Fact, 'id' | 'until' | 'unitId' | 'positionId' | 'kinId'>> {
+  cadreId: string
+  kind: FactKind
+  from: string
+  answers: Answers
+  /** Default: a procedure wrote it, so only a head corrects it. */
+  decided?: boolean
+}
+
+export const writer = (ctx: Context): string => ctx.caller.account?.name ?? '系统'
+
+/** Writes down what was decided elsewhere, one or many; the caller has checked it. Nothing sealed comes this way. */
+export async function addFact(ctx: Context, office: Node, facts: NewFact | readonly NewFact[]): Promise<void> {
+  const all = [facts].flat()
+  if (all.some(({ kind }) => partOf[kind] === 'SEALED')) throw new Error('what is sealed is written by hand')
+  const rows = all.map(
+    ({ id = randomUUID(), from, until = null, unitId = null, positionId = null, kinId = null, decided = true, ...rest }) => ({
+      ...at(office),
+      ...rest,
+      id,
+      fromDay: from,
+      untilDay: until,
+      unitId,
+      positionId,
+      kinId,
+      decided,
+      byName: writer(ctx),
+    }),
+  )
+  if (rows.length > 0) await ctx.query(insert('cadres.fact', rows))
+  for (const cadreId of new Set(all.map((fact) => fact.cadreId))) ctx.happened('cadres.fact.saved', office, cadreId)
+}
+
+/** Keeps what a fact says now, before it is changed. */
+export const keepWording = (ctx: Context, { county }: Node, id: string): Promise<unknown> =>
+  ctx.query(sql`
+    insert into cadres.wording (county, path, fact_id, cadre_id, was, answers_sealed, by_name)
+    select county, path, id, cadre_id, to_jsonb(f) - 'answers_sealed' - 'path', answers_sealed, ${writer(ctx)} from cadres.fact f
+    where county = ${county} and id = ${id}`)
+
+/** Gives a fact its last day, which is never before its first. */
+export async function endFact(ctx: Context, office: Node, id: string, until: string): Promise<void> {
+  await keepWording(ctx, office, id)
+  const { cadreId } = await ctx.get(sql<{ cadreId: string }>`
+    update cadres.fact set until_day = greatest(from_day, ${until}::date), by_name = ${writer(ctx)}, version = version + 1
+    where county = ${office.county} and id = ${id} and node_id = ${office.id} returning cadre_id`)
+  ctx.happened('cadres.fact.saved', office, cadreId)
+}

@@ -1,0 +1,110 @@
+/** What the form says of a person, made from the facts of their file. */
+import { sexes } from '#contract/intranet/personnel'
+import { factForms } from '#procedures/intranet'
+import { addDays } from '#rules'
+import type { Cadre, Fact } from '../file.ts'
+import { type ApprovalForm, type CareerLine, periodOf, type Schooling } from './content.ts'
+
+/** What is proposed, by whom, and what was decided: the part of the form that no file knows. */
+export type Proposal = Partial<Pick<ApprovalForm, 'toHold' | 'toLeave' | 'reason' | 'submittedBy' | 'approval' | 'administration'>>
+
+/** The answers of a fact in Chinese; empty where there is none. */
+export const saidIn =
+  (fact: Pick<Fact, 'kind' | 'answers'> | undefined) =>
+  (key: string): string => {
+    const answer = (fact?.answers[key] ?? '') as string | number
+    return (fact && factForms[fact.kind][key]?.options?.[answer]?.zh) ?? String(answer)
+  }
+
+const monthOf = (day: string | null) => day?.slice(0, 7) ?? ''
+const inWords = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`
+
+/** A civil servant may hold no office, as after an exchange: until they do, their registration stands for one. */
+export const withUnits = (facts: readonly Fact[], units: readonly { id: string; name: string }[]): Fact[] =>
+  facts.map((fact) => {
+    const unit = fact.kind === 'REGISTRATION' && units.find(({ id }) => id === fact.unitId)
+    const next = facts.find(({ kind, until }) => kind === 'OFFICE' && (until ?? fact.from) >= fact.from)
+    if (!unit || (next !== undefined && next.from <= fact.from)) return fact
+    const [until = null] = [fact.until ?? [], next ? addDays(next.from, -1) : []].flat().toSorted()
+    return { ...fact, kind: 'OFFICE', until, answers: { title: `${unit.name}干部` } }
+  })
+
+/** @param file with its facts, oldest first; those that begin after `today` are left out */
+export function formOf(file: Cadre & { facts: readonly Fact[] }, today: string, filledBy: string, proposal: Proposal): ApprovalForm {
+  const facts = file.facts.filter(({ from }) => from <= today)
+  const of = (kind: Fact['kind']) => facts.filter((fact) => fact.kind === kind)
+  const lasts = ({ until }: Fact) => until === null || until >= today
+  const own = saidIn(of('PARTICULARS').at(-1))
+  const finished = of('EDUCATION').filter(({ until }) => until === null || until <= today)
+  const years = new Map(of('ASSESSMENT').flatMap((fact) => (fact.answers['of'] === 'YEAR' ? [[saidIn(fact)('year'), fact] as const] : [])))
+  const assessed = [...years].toSorted(([a], [b]) => a.localeCompare(b)).slice(-3)
+  return {
+    name: file.name,
+    sex: sexes.words[file.sex].zh,
+    bornIn: monthOf(own('bornOn')),
+    ethnicity: own('ethnicity'),
+    nativePlace: own('nativePlace'),
+    birthplace: own('birthPlace'),
+    joinedPartyIn: monthOf(own('joinedOn')),
+    beganWorkIn: monthOf(own('workingSince')),
+    health: own('health'),
+    professionalTitle: own('title'),
+    speciality: own('expertise'),
+    fullTime: schoolingOf(finished, 'FULL_TIME'),
+    inService: schoolingOf(finished, 'IN_SERVICE'),
+    holds: [...of('OFFICE').filter(lasts), ...of('GRADE').filter(lasts).slice(-1)]
+      .map((fact) => saidIn(fact)(fact.kind === 'GRADE' ? 'grade' : 'title'))
+      .join('，'),
+    toHold: '',
+    toLeave: '',
+    career: facts.flatMap(careerLinesOf),
+    rewards: facts.flatMap(rewardsIn).join('') || '无',
+    assessments: assessed.map(([year, fact]) => `${year}年年度考核${saidIn(fact)('outcome')}。`).join(''),
+    reason: '',
+    kin: of('KIN')
+      .filter(lasts)
+      .map(saidIn)
+      .map((said) => ({
+        relation: said('relation'),
+        name: said('name'),
+        bornIn: monthOf(said('bornOn')),
+        politics: said('politics'),
+        work: said('work'),
+      }))
+      .toSorted((a, b) => placeOf(a.relation) - placeOf(b.relation) || a.bornIn.localeCompare(b.bornIn)),
+    submittedBy: '',
+    approval: '',
+    administration: '',
+    filledBy,
+    filledOn: today,
+    ...proposal,
+  }
+}
+
+/** The form names the spouse first, then children, then parents. */
+const placeOf = (relation: string) =>
+  [/^(妻子?|丈夫|配偶)$/, /^(儿子|女儿|[长次][子女])$/, /^[父母]亲$/, /^/].findIndex((words) => words.test(relation))
+
+/** The last education of its way, and the last degree, which may be from another school. */
+function schoolingOf(facts: readonly Fact[], way: string): Schooling {
+  const all = facts.filter(({ answers }) => answers['way'] === way)
+  const [last, degree] = [saidIn(all.at(-1)), saidIn(all.findLast(({ answers }) => answers['degree'] !== undefined))]
+  const degreeSchool = degree('school') === last('school') ? '' : degree('school')
+  return { education: last('education'), school: last('school'), degree: degree('degree'), degreeSchool }
+}
+
+function careerLinesOf(fact: Fact): CareerLine[] {
+  const said = saidIn(fact)
+  const period = { from: monthOf(fact.from), until: monthOf(fact.until) }
+  if (fact.kind === 'OFFICE') return [{ ...period, text: said('title') }]
+  if (fact.kind !== 'EDUCATION') return []
+  const text = `${said('school')}学习`
+  if (fact.answers['way'] === 'FULL_TIME') return [{ ...period, text }]
+  return [{ from: '', until: '', text: `（其间：${periodOf({ ...period, text })}在${text}）` }]
+}
+
+function rewardsIn(fact: Fact): string[] {
+  const said = saidIn(fact)
+  if (fact.kind === 'REWARD') return [`${inWords(fact.from)}，经${said('by')}批准，获${said('name')}。`]
+  return fact.kind === 'SANCTION' ? [`${inWords(fact.from)}，经${said('by')}批准，受${said('sanction')}处分。`] : []
+}

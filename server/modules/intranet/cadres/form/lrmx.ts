@@ -1,0 +1,190 @@
+/** `.lrmx`, the XML of 任免审批表编辑器, in which offices hand forms to each other. Its elements are named in pinyin. */
+import Builder from 'fast-xml-builder'
+import { XMLParser, XMLValidator } from 'fast-xml-parser'
+import { wrong } from '#platform'
+import { isDay } from '#rules'
+import { plainName } from '../relatives.ts'
+import { type ApprovalForm, type CareerLine, isMonth, periodOf, type Schooling } from './content.ts'
+import { asPortrait } from './portrait.ts'
+
+/** Beside the photo a form has a few thousand characters. */
+const mostBytes = 8 * 1024 * 1024
+const mostElements = 1000
+const longestText = 10_000
+
+const packed = (month: string) => (isMonth(month) ? month.replace('-', '') : month)
+
+const schoolingAs = (name: string, { education, degree, school, degreeSchool }: Schooling) => ({
+  [`${name}_XueLi`]: education,
+  [`${name}_XueWei`]: degree,
+  [`${name}_XueLi_BiYeYuanXiaoXi`]: school,
+  [`${name}_XueWei_BiYeYuanXiaoXi`]: degreeSchool,
+})
+
+/** The watermark stands in a comment, which the editor passes over. The number of the identity card is left empty: the form does not show it. */
+export function formAsLrmx(form: ApprovalForm, watermark: string): Buffer {
+  const day = form.filledOn.replaceAll('-', '')
+  const Person = {
+    XingMing: form.name,
+    XingBie: form.sex,
+    ChuShengNianYue: packed(form.bornIn),
+    MinZu: form.ethnicity,
+    JiGuan: form.nativePlace,
+    ChuShengDi: form.birthplace,
+    RuDangShiJian: packed(form.joinedPartyIn),
+    CanJiaGongZuoShiJian: packed(form.beganWorkIn),
+    JianKangZhuangKuang: form.health,
+    ZhuanYeJiShuZhiWu: form.professionalTitle,
+    ShuXiZhuanYeYouHeZhuanChang: form.speciality,
+    ...schoolingAs('QuanRiZhiJiaoYu', form.fullTime),
+    ...schoolingAs('ZaiZhiJiaoYu', form.inService),
+    XianRenZhiWu: form.holds,
+    NiRenZhiWu: form.toHold,
+    NiMianZhiWu: form.toLeave,
+    JianLi: form.career.map((line) => `${periodOf(line).padEnd(16)}  ${line.text}`).join('\n'),
+    JiangChengQingKuang: form.rewards,
+    NianDuKaoHeJieGuo: form.assessments,
+    RenMianLiYou: form.reason,
+    JiaTingChengYuan: {
+      Item: form.kin.map((one) => ({
+        ChengWei: one.relation,
+        XingMing: one.name,
+        ChuShengRiQi: packed(one.bornIn),
+        ZhengZhiMianMao: one.politics,
+        GongZuoDanWeiJiZhiWu: one.work,
+      })),
+    },
+    ChengBaoDanWei: form.submittedBy,
+    JiSuanNianLingShiJian: day,
+    TianBiaoShiJian: day,
+    TianBiaoRen: form.filledBy,
+    ShenFenZheng: '',
+    ZhaoPian: form.photo?.toString('base64') ?? '',
+    Version: '3.2.1.16',
+  }
+  const comment = `<!-- ${watermark.replaceAll(/-(?=-)/g, '- ').replaceAll(/[<>]/g, ' ')} -->`
+  const xml = `<?xml version="1.0" encoding="utf-8"?>\n${new Builder({ format: true }).build({ Person })}${comment}\n`
+  return Buffer.from(xml.replaceAll(/(?!\n)[\p{Cc}\p{Noncharacter_Code_Point}]/gu, ' '))
+}
+
+const unreadable = (zh: string, en: string) =>
+  wrong(
+    'LRMX_UNREADABLE',
+    'body',
+    `${zh}请用任免审批表编辑器重新保存后再导入。`,
+    `${en} Save it again in the form’s editor, and import that.`,
+  )
+
+/** Editors save as UTF-8 or UTF-16, older ones as GBK. */
+function decode(bytes: Buffer): string {
+  const encodings = bytes[0] === 0xff && bytes[1] === 0xfe ? ['utf-16le'] : ['utf-8', 'gb18030']
+  for (const encoding of encodings) {
+    try {
+      return new TextDecoder(encoding, { fatal: true }).decode(bytes)
+    } catch {
+      // The next encoding is tried.
+    }
+  }
+  throw unreadable('文件的文字编码认不出来。', 'The file is in no known encoding.')
+}
+
+type Elements = Record<string, unknown>
+const elementsOf = (value: unknown): Elements => (typeof value === 'object' && value !== null ? (value as Elements) : {})
+
+function textOf(within: Elements, name: string): string {
+  const value = within[name] ?? ''
+  if (typeof value !== 'string') throw unreadable(`文件里的 ${name} 不是一段文字。`, `${name} in the file is not one text.`)
+  if (name !== 'ZhaoPian' && value.length > longestText)
+    throw unreadable(`文件里的 ${name} 太长，请精简。`, `${name} in the file is too long.`)
+  return value
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/(?!\n)[\p{Cc}\p{Noncharacter_Code_Point}]/gu, ' ')
+    .trim()
+}
+
+/** 197503, 19750312, 1975.3 and 1975年3月 are one month; anything else is kept as it was written. */
+function monthOf(text: string): string {
+  const [, year, month = ''] = /^(\d{4})[-./年]?(\d{1,2})(?:[-./月]?\d{1,2}日?|月)?$/.exec(text) ?? []
+  const read = `${year}-${month.padStart(2, '0')}`
+  return isMonth(read) ? read : text
+}
+
+function careerLineOf(line: string): CareerLine {
+  const [, first = '', last = '', text = ''] = /^(\d{4}\.\d{1,2})\s*[-—–－~～]+\s*(?:(\d{4}\.\d{1,2})|至?今)?(.*)$/.exec(line) ?? []
+  const [from, until] = [monthOf(first), monthOf(last)]
+  return isMonth(from) && (until === '' || isMonth(until)) ? { from, until, text: text.trim() } : { from: '', until: '', text: line }
+}
+
+function parse(bytes: Buffer): Elements {
+  if (bytes.length > mostBytes)
+    throw unreadable('文件超过 8 MB，请换一张小一些的照片。', 'The file is larger than 8 MB; use a smaller photo.')
+  const xml = decode(bytes)
+  // Entities are declared only there: without it no file is fetched and nothing grows.
+  if (/<!(DOCTYPE|ENTITY)/i.test(xml))
+    throw unreadable('文件带有任免审批表不该有的声明（DOCTYPE）。', 'The file has a DOCTYPE, which no form has.')
+  const broken = unreadable('这不是完整的 .lrmx 文件。', 'This is not a whole .lrmx file.')
+  if (xml.split('<', 2 * mostElements + 1).length > 2 * mostElements || XMLValidator.validate(xml) !== true) throw broken
+  try {
+    const parser = new XMLParser({ parseTagValue: false, htmlEntities: true, isArray: (name) => name === 'Item' })
+    return elementsOf(elementsOf(parser.parse(xml))['Person'])
+  } catch {
+    throw broken
+  }
+}
+
+/** @param today the day of a form that names none @throws LRMX_UNREADABLE */
+export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalForm> {
+  const person = parse(bytes)
+  const text = (name: string) => textOf(person, name)
+  if (text('XingMing') === '') throw unreadable('文件里没有姓名。', 'The file names nobody.')
+  const schooling = (name: string) => ({
+    education: text(`${name}_XueLi`),
+    degree: text(`${name}_XueWei`),
+    school: text(`${name}_XueLi_BiYeYuanXiaoXi`),
+    degreeSchool: text(`${name}_XueWei_BiYeYuanXiaoXi`),
+  })
+  const items = elementsOf(person['JiaTingChengYuan'])['Item']
+  const filledOn = text('TianBiaoShiJian').replace(/^(\d{4})\D?(\d\d)\D?(\d\d)$/, '$1-$2-$3')
+  return {
+    name: plainName(text('XingMing')),
+    sex: text('XingBie'),
+    bornIn: monthOf(text('ChuShengNianYue')),
+    ethnicity: text('MinZu'),
+    nativePlace: text('JiGuan'),
+    birthplace: text('ChuShengDi'),
+    joinedPartyIn: monthOf(text('RuDangShiJian')),
+    beganWorkIn: monthOf(text('CanJiaGongZuoShiJian')),
+    health: text('JianKangZhuangKuang'),
+    professionalTitle: text('ZhuanYeJiShuZhiWu'),
+    speciality: text('ShuXiZhuanYeYouHeZhuanChang'),
+    fullTime: schooling('QuanRiZhiJiaoYu'),
+    inService: schooling('ZaiZhiJiaoYu'),
+    holds: text('XianRenZhiWu'),
+    toHold: text('NiRenZhiWu'),
+    toLeave: text('NiMianZhiWu'),
+    career: text('JianLi')
+      .split('\n')
+      .map((line) => line.trim())
+      .filter(Boolean)
+      .map(careerLineOf),
+    rewards: text('JiangChengQingKuang'),
+    assessments: text('NianDuKaoHeJieGuo'),
+    reason: text('RenMianLiYou'),
+    kin: (Array.isArray(items) ? items.map(elementsOf) : [])
+      .map((one) => ({
+        relation: textOf(one, 'ChengWei'),
+        name: plainName(textOf(one, 'XingMing')),
+        bornIn: monthOf(textOf(one, 'ChuShengRiQi')),
+        politics: textOf(one, 'ZhengZhiMianMao'),
+        work: textOf(one, 'GongZuoDanWeiJiZhiWu'),
+      }))
+      // The editor saves its empty rows too.
+      .filter((one) => Object.values(one).some(Boolean)),
+    submittedBy: text('ChengBaoDanWei'),
+    approval: '',
+    administration: '',
+    filledBy: text('TianBiaoRen'),
+    filledOn: isDay(filledOn) ? filledOn : today,
+    ...(text('ZhaoPian') === '' ? {} : { photo: await asPortrait(Buffer.from(text('ZhaoPian'), 'base64')) }),
+  }
+}

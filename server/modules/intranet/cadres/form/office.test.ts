@@ -1,0 +1,100 @@
+/** The Excel form as a real spreadsheet program prints it. Needs Debian's libreoffice-calc, poppler-utils and fonts-noto-cjk: `npm run test:office`. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { fieldsAmiss, fullForm, portrait, usualForm, watermark } from '../../../../test/approvalForm.ts'
+import { formAsExcel } from './excel.ts'
+import { type Box, layOut } from './layout.ts'
+
+const profile = mkdtempSync(join(tmpdir(), 'office-'))
+afterAll(() => rmSync(profile, { recursive: true }))
+/** An office's machine has a 宋体; here Noto Serif stands in, whose lines are the tallest. */
+const env = { ...process.env, FONTCONFIG_FILE: join(profile, 'fonts.conf') }
+writeFileSync(
+  env.FONTCONFIG_FILE,
+  '<fontconfig><include>/etc/fonts/fonts.conf</include><alias binding="same"><family>宋体</family><prefer><family>Noto Serif CJK SC</family></prefer></alias></fontconfig>',
+)
+/** What was printed stays there, to be looked at. */
+const folder = 'test-results/office'
+
+const bare = (text: string) => text.replaceAll(/\s/g, '')
+
+/** Each page with its size and its words, where they stand. */
+function print(name: string, excel: Buffer) {
+  mkdirSync(folder, { recursive: true })
+  const file = join(folder, name)
+  rmSync(`${file}.pdf`, { force: true })
+  writeFileSync(`${file}.xlsx`, excel)
+  execFileSync(
+    'soffice',
+    [`-env:UserInstallation=file://${profile}`, '--headless', '--convert-to', 'pdf', '--outdir', folder, `${file}.xlsx`],
+    { env },
+  )
+  const html = execFileSync('pdftotext', ['-bbox', `${file}.pdf`, '-'], { encoding: 'utf8' })
+  return [...html.matchAll(/<page width="(.+?)" height="(.+?)">(.*?)<\/page>/gs)].map(([, width, height, words = '']) => ({
+    size: [Math.round(Number(width)), Math.round(Number(height))],
+    words: [...words.matchAll(/xMin="(.+?)" yMin="(.+?)" xMax="(.+?)" yMax="(.+?)">(.*?)</g)].map(
+      ([, left, top, right, bottom, text = '']) => ({
+        text,
+        x: [Number(left), Number(right)] as const,
+        y: [Number(top), Number(bottom)] as const,
+      }),
+    ),
+  }))
+}
+
+type Word = ReturnType<typeof print>[number]['words'][number]
+const middle = ([from, to]: readonly [number, number]) => (from + to) / 2
+
+/** The program scales and centres the sheet: two labels, each in the middle of its cell, say how. */
+function scaleOf(axis: 'x' | 'y', labels: readonly string[], boxes: Box[], words: Word[]) {
+  const [a, b] = labels.map((label) => {
+    const box = boxes.find(({ text }) => text.includes(label))
+    const parts = words.filter(({ text }) => box?.text.split('\n').includes(text))
+    if (box === undefined || parts.length !== box.text.split('\n').length) throw new Error(`${label} is not printed once`)
+    const printed = parts.reduce((sum, word) => sum + middle(word[axis]), 0) / parts.length
+    return { printed, laid: axis === 'x' ? box.x + box.width / 2 : box.y + box.height / 2 }
+  })
+  if (a === undefined || b === undefined) throw new Error('two labels are needed')
+  return (printed: number) => a.laid + ((printed - a.printed) * (b.laid - a.laid)) / (b.printed - a.printed)
+}
+
+const marks = [
+  { x: ['民族', '健康状况'], y: ['性别', '拟免职务'] },
+  { x: ['奖惩', '政治面貌'], y: ['奖惩', '呈报'] },
+] as const
+
+test.each([
+  ['usual', usualForm],
+  ['full', fullForm],
+])('the %s form has two A4 pages, every field in its order, and each text whole within its cell', async (name, content) => {
+  const form = { ...content, photo: await portrait() }
+  const pages = print(name, await formAsExcel(form, watermark))
+  expect(pages.map(({ size }) => size)).toEqual([
+    [595, 842],
+    [595, 842],
+  ])
+  let read = ''
+  for (const [n, { boxes }] of layOut(form, watermark).entries()) {
+    const words = pages[n]?.words ?? []
+    const [toX, toY] = [scaleOf('x', marks[n]?.x ?? [], boxes, words), scaleOf('y', marks[n]?.y ?? [], boxes, words)]
+    // Letters are one size tall; the rest of a line is air.
+    const isWithin = ({ x, y }: Word, box: Box) =>
+      toX(x[0]) >= box.x - 1 &&
+      toX(x[1]) <= box.x + box.width + 1 &&
+      toY(middle(y)) - box.size / 2 >= box.y - 1 &&
+      toY(middle(y)) + box.size / 2 <= box.y + box.height + 1
+    for (const box of boxes.toSorted((a, b) => a.y - b.y || a.x - b.x)) {
+      const inside = words
+        .filter((word) => isWithin(word, box))
+        .toSorted((a, b) => (Math.abs(middle(a.y) - middle(b.y)) > 3 ? middle(a.y) - middle(b.y) : a.x[0] - b.x[0]))
+        .map(({ text }) => text)
+        .join('')
+      expect.soft(bare(inside)).toBe(bare(box.text))
+      read += bare(inside)
+    }
+  }
+  expect(fieldsAmiss(read)).toEqual([])
+})

@@ -1,0 +1,61 @@
+/** The form as a PDF of two A4 pages, with the watermark across each. */
+import { buffer } from 'node:stream/consumers'
+// oxlint-disable-next-line import/no-named-as-default -- its types know only the default
+import PDFDocument from 'pdfkit'
+import { fonts, naturalWidth, Pen } from '#modules/portal/papers'
+import { outsideTransactions } from '#platform'
+import type { ApprovalForm } from './content.ts'
+import { type Box, layOut, lead, padding, photoArea, side } from './layout.ts'
+
+const page = { width: 595.28, height: 841.89 } as const
+
+/** @throws FORM_TOO_FULL */
+export async function formAsPdf(form: ApprovalForm, watermark: string): Promise<Buffer> {
+  outsideTransactions('a paper')
+  const letters = await fonts()
+  // A letter that no font has is spelt out, and needs its room.
+  const sides = layOut(form, watermark, letters.spelt)
+  const doc = new PDFDocument({
+    size: [page.width, page.height],
+    margin: 0,
+    autoFirstPage: false,
+    lang: 'zh-CN',
+    info: { Title: '干部任免审批表', Producer: 'Yigongli', Creator: 'Yigongli' },
+  })
+  const pen = new Pen(doc, letters)
+  for (const [n, { boxes, frames }] of sides.entries()) {
+    doc.addPage().translate((page.width - side.width) / 2, (page.height - side.height) / 2)
+    for (const { x, y, width, height } of frames) pen.rectangle(x, y, width, height)
+    for (const box of boxes) write(pen, box)
+    if (n === 0 && form.photo !== undefined)
+      doc.image(form.photo, photoArea.x + padding, photoArea.y + padding, {
+        fit: [photoArea.width - 2 * padding, photoArea.height - 2 * padding],
+        align: 'center',
+        valign: 'center',
+      })
+    doc
+      .save()
+      .fillOpacity(0.08)
+      .rotate(-30, { origin: [side.width / 2, side.height / 2] })
+    for (const y of [120, 340, 560]) write(pen, { x: 0, y, width: side.width, height: 76, text: watermark, size: 18, align: 'center' })
+    doc.restore()
+  }
+  doc.end()
+  return buffer(doc)
+}
+
+function write(pen: Pen, { x, y, width, height, text, size, align, bold = false }: Box): void {
+  const room = width - 2 * padding
+  const lines = text.split('\n').flatMap((line) => pen.lines([{ text: line, bold }], size, room))
+  const top = y + (height - lines.length * size * lead) / 2
+  for (const [i, line] of lines.entries()) {
+    const slack = room - naturalWidth(line, pen.measure(size))
+    pen.draw(
+      { ...line, spacing: 0 },
+      x + padding + { left: 0, center: slack / 2, right: slack }[align],
+      size,
+      size * lead,
+      top + i * size * lead,
+    )
+  }
+}

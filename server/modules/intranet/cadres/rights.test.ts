@@ -1,0 +1,262 @@
+/** Rights inside: purposes, one's own file, what is sealed, and what the head sees of it all. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as cadres from '#contract/intranet/cadres'
+import type { BodyIn } from '#contract/operation'
+import type { Purpose } from '#contract/intranet/personnel'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { listMyTasks } from '#contract/portal/tasks'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { catchUp, setClock, sql } from '#platform'
+import { plantBureau } from '../../../test/appointments.ts'
+import { openFile, writeFact } from '../../../test/cadres.ts'
+
+let home: OpenTestHouse
+let officer: Person
+let head: Person
+let office: { organisationId: string }
+
+beforeAll(async () => {
+  home = await openTestHouse(undefined, { zone: 'intranet' })
+  officer = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
+  head = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
+  office = { organisationId: home.node('甲县委').id }
+})
+afterAll(() => home.close())
+
+const from = '2020-01-01'
+const particulars = { kind: 'PARTICULARS', from, answers: { bornOn: '1980-03-02', ethnicity: '01', health: '高血压' } } as const
+const letter = { kind: 'LETTER', from, answers: { what: 'INQUIRY', about: '反映违规经商' } } as const
+const read = (who: Person, params: { organisationId: string; cadreId: string }, purpose: Purpose = 'KEEPING') =>
+  who.call(cadres.getCadre, { params, query: { purpose } })
+const fileOf = (name: string) => openFile(officer, home.node('甲县委'), name)
+
+test('a purpose opens its parts and fields and no others; the head finds each look by its watermark', async () => {
+  const file = await fileOf('李明')
+  await writeFact(officer, file, particulars)
+  await writeFact(officer, file, { kind: 'KIN', from, answers: { relation: '妻子', name: '王芳' } })
+  expect(JSON.stringify(await read(officer, file))).toMatch(/(?=.*高血压)(?=.*王芳)/)
+  const seen = await read(officer, file, 'GRADE')
+  expect(JSON.stringify(seen)).not.toMatch(/高血压|王芳/)
+  expect(seen.closed).toContain('FAMILY')
+  const { items } = await head.call(cadres.listFileLooks, { params: office, query: { q: seen.watermark.slice(-8).toLowerCase() } })
+  expect(items).toMatchObject([{ byName: '陈思远', name: '李明', purpose: 'GRADE', paper: null }])
+  expect(await officer.refusal(cadres.listFileLooks, { params: office, query: {} })).toMatchObject({ status: 403 })
+})
+
+test('nobody reads their own file or a relative’s, nor anybody above the office', async () => {
+  const [own, son, brother] = [await openFile(head, home.node('甲县委'), '陈思远'), await fileOf('陈小军'), await fileOf('陈思齐')]
+  await writeFact(head, son, { kind: 'KIN', from, answers: { relation: '父亲', name: '陈思远' } })
+  await writeFact(head, own, { kind: 'KIN', from, answers: { relation: '弟弟', name: '陈思齐' } })
+  for (const params of [own, son, brother]) {
+    expect(await officer.refusal(cadres.getCadre, { params, query: { purpose: 'KEEPING' } })).toMatchObject({ code: 'OWN_FILE' })
+    expect(await officer.refusal(cadres.putCadre, { params, body: { name: '别人', sex: 'MALE', version: 1 } })).toMatchObject({
+      code: 'OWN_FILE',
+    })
+  }
+  const above = await home.signIn('PERSONNEL_HEAD', '省委')
+  const asked = (organisationId: string) =>
+    above.refusal(cadres.getCadre, { params: { ...son, organisationId }, query: { purpose: 'KEEPING' } })
+  expect([(await asked(son.organisationId)).status, (await asked(home.node('省委').id)).status]).toEqual([403, 404])
+})
+
+test('a correction keeps the wording before it, and the same request again is no second one', async () => {
+  const params = await writeFact(officer, await fileOf('赵强'), particulars)
+  const body = { ...particulars, answers: { ...particulars.answers, bornOn: '1979-03-02' }, version: 1 }
+  for (const _ of [1, 2]) expect(await officer.call(cadres.putFact, { params, body })).toMatchObject({ version: 2 })
+  await officer.call(cadres.strikeFact, { params })
+  const kept = sql`select was -> 'answers' ->> 'bornOn' as born from cadres.wording where fact_id = ${params.factId} order by 1`
+  expect(await home.inside((ctx) => ctx.query(kept))).toEqual([{ born: '1979-03-02' }, { born: '1980-03-02' }])
+})
+
+test('what is sealed takes two, is open to the one who asked, and stands nowhere in clear', async () => {
+  const file = await fileOf('孙伟')
+  const fact = await writeFact(officer, file, letter)
+  for (const who of [officer, head]) expect((await read(who, file)).facts).toEqual([])
+  expect(await officer.refusal(cadres.strikeFact, { params: fact })).toMatchObject({ code: 'SEALED' })
+  const asking = { params: { ...file, openingId: randomUUID() }, body: { kind: 'AGREED', reason: '考察需要' } } as const
+  expect(await officer.refusal(cadres.openSealed, asking)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  const [wish] = (await head.call(listAgreements, {})).others
+  await head.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } })
+  expect((await read(officer, file)).facts).toMatchObject([{ answers: letter.answers }])
+  expect((await read(head, file)).facts).toEqual([])
+  expect(await home.inside((ctx) => ctx.query(sql`select from cadres.fact f where f::text like '%违规经商%'`))).toEqual([])
+})
+
+test('kin are kin whichever file says so, by name or by link; such a head is not asked to open what is sealed', async () => {
+  const [own, sister, linked] = [await fileOf('韩立新'), await fileOf('韩立华'), await fileOf('韩小雨')]
+  await writeFact(officer, own, { kind: 'KIN', from, answers: { relation: '妹妹', name: '韩立华' } })
+  await writeFact(officer, linked, { kind: 'KIN', from, kinId: own.cadreId, answers: { relation: '父亲', name: '韩立新（曾用名韩兵）' } })
+  const near = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '韩立新' })
+  expect.soft((await near.ask(cadres.getCadre, { params: linked, query: { purpose: 'KEEPING' } })).status).not.toBe(200)
+  await officer.refusal(cadres.openSealed, { params: { ...sister, openingId: randomUUID() }, body: { kind: 'AGREED', reason: '核查举报' } })
+  expect(JSON.stringify(await near.call(listAgreements, {}))).not.toContain('韩立华')
+})
+
+test('in an emergency one opens it alone, for half an hour, and not again until a head has taken note', async () => {
+  const file = await fileOf('周涛')
+  await writeFact(officer, file, letter)
+  const breaking = (openingId: string) => ({ params: { ...file, openingId }, body: { kind: 'EMERGENCY', reason: '今晚上会' } }) as const
+  const openingId = randomUUID()
+  await officer.call(cadres.openSealed, breaking(openingId))
+  expect((await read(officer, file)).facts).toHaveLength(1)
+  setClock(new Date(Date.now() + 31 * 60_000))
+  expect((await read(officer, file)).facts).toEqual([])
+  officer = await officer.elsewhere(home.house)
+  await officer.call(cadres.endOpening, { params: { ...office, openingId }, body: {} })
+  expect(await officer.refusal(cadres.openSealed, breaking(randomUUID()))).toMatchObject({ code: 'NOT_NOTED' })
+  const kinds = async () => (await head.call(listMyTasks, {})).items.map(({ kind }) => kind)
+  expect(await kinds()).toContain('cadres.note')
+  await head.call(cadres.endOpening, { params: { ...office, openingId }, body: {} })
+  expect(await kinds()).not.toContain('cadres.note')
+  await officer.call(cadres.openSealed, breaking(randomUUID()))
+})
+
+test('what a move is judged by is mended alone on its day; after that a head of the office agrees, and none above is asked', async () => {
+  const file = await fileOf('吴刚')
+  const sanction = { kind: 'SANCTION', from, answers: { sanction: 'DEMERIT', by: '县监委' } } as const
+  const [slip, stands, born] = [
+    await writeFact(officer, file, sanction),
+    await writeFact(officer, file, sanction),
+    await writeFact(officer, file, particulars),
+  ]
+  await writeFact(officer, file, { kind: 'OFFICE', from, answers: { title: '科员', level: 'STAFF' } })
+  await officer.call(cadres.strikeFact, { params: slip })
+  setClock(new Date(Date.now() + 86_400_000))
+  officer = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
+  head = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
+  const answering = (answers: object) => ({ ...particulars, answers: { ...particulars.answers, ...answers } })
+  await officer.call(cadres.putFact, { params: born, body: { ...answering({ health: '健康' }), version: 1 } })
+  const anew = () => ({ ...file, factId: randomUUID() })
+  const refusals = [
+    await officer.refusal(cadres.strikeFact, { params: stands }),
+    await officer.refusal(cadres.putFact, { params: born, body: { ...answering({ bornOn: '1982-03-02' }), version: 2 } }),
+    await officer.refusal(cadres.putFact, { params: anew(), body: answering({ bornOn: '1983-03-02' }) }),
+    await officer.refusal(cadres.putFact, {
+      params: anew(),
+      body: { kind: 'OFFICE', from, answers: { title: '局长', level: 'TOWNSHIP_CHIEF' } },
+    }),
+  ]
+  expect(refusals.map(({ code }) => code)).toEqual(Array.from({ length: 4 }, () => 'AGREEMENT_NEEDED'))
+  const above = await home.signIn('PERSONNEL_HEAD', '省委')
+  expect(JSON.stringify(await above.call(listAgreements, {}))).not.toContain('吴刚')
+  const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('记过'))
+  expect(wish?.about.zh).toBe('改动吴刚的档案：处分 2020-01-01– 记过 县监委 → （无）')
+  await head.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } })
+  expect((await read(officer, file)).facts.map(({ kind }) => kind).toSorted()).toEqual(['OFFICE', 'PARTICULARS'])
+})
+
+test('to write the head into a file as kin hides no look from them', async () => {
+  const file = await fileOf('钱进')
+  await writeFact(head, file, { kind: 'KIN', from, answers: { relation: '表姐', name: '罗文英' } })
+  await read(officer, file)
+  expect((await head.call(cadres.listFileLooks, { params: office, query: { q: '钱进' } })).items).toHaveLength(1)
+})
+
+const waits = { code: 'AGREEMENT_NEEDED' }
+type Address = Awaited<ReturnType<typeof fileOf>>
+/** What becomes of a fact that the officer adds. */
+const adding = async (file: Address, body: BodyIn<typeof cadres.putFact>) =>
+  (await officer.ask(cadres.putFact, { params: { ...file, factId: randomUUID() }, body })).status === 200 ? 'alone' : 'two'
+
+test('no officer alone gives a file another name, or makes a head its kin: either would shut the head out', async () => {
+  const [fresh, kept, heads] = [await fileOf('郑杰'), await fileOf('郑斌'), await fileOf('罗文英')]
+  await writeFact(head, kept, particulars)
+  const naming = (params: Address, name: string, version = 1) => ({ params, body: { name, sex: 'MALE', version } }) as const
+  const kin = (name: string, kinId: string | null = null) => ({ kind: 'KIN', from, kinId, answers: { relation: '表亲', name } }) as const
+  expect
+    .soft([await adding(kept, kin('罗文英')), await adding(kept, kin('罗姐', heads.cadreId)), await adding(heads, kin('郑斌'))])
+    .toEqual(['two', 'two', 'two'])
+  expect(await adding(heads, kin('罗小山'))).toBe('alone')
+  await officer.call(cadres.putCadre, naming(fresh, '郑捷'))
+  expect(await officer.refusal(cadres.putCadre, naming(fresh, '罗文英', 2))).toMatchObject(waits)
+  expect((await officer.refusal(cadres.putCadre, naming(kept, '郑彬'))).detail).toContain('郑斌，男 → 郑彬，男')
+})
+
+test('what is added to a settled file gives nobody years, an office, a grade or 优秀 by one hand', async () => {
+  const [cadre, recruit] = [await fileOf('冯岩'), await fileOf('冯雪')]
+  const held = (level: string, until: string | null) =>
+    ({ kind: 'OFFICE', from: '2010-01-01', until, answers: { title: '某职', level } }) as const
+  const assessed = (year: string, outcome: string) => ({ kind: 'ASSESSMENT', from, answers: { of: 'YEAR', year, outcome } }) as const
+  await writeFact(head, cadre, { ...held('TOWNSHIP_DEPUTY', null), from })
+  await writeFact(head, recruit, { kind: 'REGISTRATION', from, answers: { way: 'RECRUITED' } })
+  expect([
+    await adding(cadre, held('TOWNSHIP_DEPUTY', '2019-12-31')),
+    await adding(cadre, assessed('2024', 'EXCELLENT')),
+    await adding(recruit, { kind: 'GRADE', from, answers: { grade: 'CLERK_1' } }),
+    await adding(recruit, held('TOWNSHIP_CHIEF', null)),
+  ]).toEqual(['two', 'two', 'two', 'two'])
+  expect([
+    await adding(cadre, held('STAFF', '2019-12-31')),
+    await adding(cadre, assessed('2024', 'COMPETENT')),
+    await adding(recruit, held('STAFF', null)),
+  ]).toEqual(['alone', 'alone', 'alone'])
+})
+
+test('a colleague’s entry does not become one’s own by mending it, and where somebody comes from is changed by two', async () => {
+  const answers = { ...particulars.answers, nativePlace: '金平' }
+  const params = await writeFact(head, await fileOf('何平'), { ...particulars, answers })
+  const mending = (more: object, version: number) => ({ params, body: { ...particulars, answers: { ...answers, ...more }, version } })
+  await officer.call(cadres.putFact, mending({ health: '健康' }, 1))
+  for (const more of [{ bornOn: '1985-03-02' }, { nativePlace: '昆明' }])
+    expect(await officer.refusal(cadres.putFact, mending(more, 2))).toMatchObject(waits)
+})
+
+test('the head reads all that would change, and the officer who is told the old wording has looked', async () => {
+  const [file, other] = [await fileOf('曹军'), await fileOf('曹丽')]
+  const wife = { kind: 'KIN', from, answers: { relation: '妻子', name: '王芳' } } as const
+  const params = await writeFact(head, file, wife)
+  const { detail } = await officer.refusal(cadres.putFact, { params, body: { ...wife, kinId: other.cadreId, version: 1 } })
+  expect.soft(detail).toContain('曹丽')
+  await officer.refusal(cadres.strikeFact, { params })
+  const { items } = await head.call(cadres.listFileLooks, { params: office, query: { q: '曹军' } })
+  expect.soft(items.map(({ parts }) => parts)).toEqual([['FAMILY'], ['FAMILY']])
+  const { unitId } = await plantBureau(officer, home.node('甲县委'), '林业局')
+  const body = { name: '林业局', kind: 'INSTITUTION', level: 'TOWNSHIP_CHIEF', establishment: 10, areaCode: null, version: 1 } as const
+  expect((await officer.refusal(cadres.putUnit, { params: { ...office, unitId }, body })).detail).toContain('事业单位')
+})
+
+test('a second unit or position of the same name is more places, and takes a head', async () => {
+  const { unitId } = await plantBureau(officer, home.node('甲县委'), '水务局')
+  const unit = { name: '水务局', kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment: 99, areaCode: null } as const
+  expect(await officer.refusal(cadres.putUnit, { params: { ...office, unitId: randomUUID() }, body: unit })).toMatchObject(waits)
+  const twin = {
+    params: { ...office, unitId, positionId: randomUUID() },
+    body: { name: '局长', level: 'TOWNSHIP_CHIEF', places: 1, reportsTo: null, leads: false, guarded: false },
+  } as const
+  expect(await officer.refusal(cadres.putPosition, twin)).toMatchObject(waits)
+  const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('水务局局长'))
+  await head.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } })
+  await officer.call(cadres.putPosition, twin)
+})
+
+test('a head who reads a wish has looked, once; no notice tells it, kin who come later do not see it, and the outcome leads to the file', async () => {
+  const file = await fileOf('许平')
+  const params = await writeFact(head, file, { kind: 'SANCTION', from, answers: { sanction: 'DEMERIT', by: '县监委', reason: '酒驾' } })
+  await writeFact(head, file, { kind: 'KIN', from, answers: { relation: '哥哥', name: '许安' } })
+  await officer.refusal(cadres.strikeFact, { params })
+  const noticesOf = async ({ accountId }: Person) => {
+    await catchUp(home.house.jobsPool, home.house.projections)
+    return JSON.stringify(await home.inside((ctx) => ctx.query(sql`select * from platform.notification where account_id = ${accountId}`)))
+  }
+  expect.soft(await noticesOf(head)).not.toContain('酒驾')
+  await head.call(listAgreements, {})
+  const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('酒驾'))
+  const { items } = await head.call(cadres.listFileLooks, { params: office, query: { q: '许平' } })
+  expect.soft(items.map(({ byName, parts }) => `${byName} ${parts.join()}`)).toEqual(['罗文英 CONDUCT', '陈思远 CONDUCT'])
+  const brother = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '许安' })
+  expect.soft(JSON.stringify(await brother.call(listAgreements, {}))).not.toContain('酒驾')
+  const agreeing = { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } }
+  expect.soft((await brother.ask(decideAgreement, agreeing)).status).not.toBe(200)
+  await head.ask(decideAgreement, agreeing)
+  expect(await noticesOf(officer)).toContain(`/console/files?purpose=KEEPING&cadre=${file.cadreId}`)
+})
+
+test('a space or a sign that nobody sees makes no other name: not of one’s own file, and not of a relative', async () => {
+  const own = { params: { ...office, cadreId: randomUUID() }, body: { name: '和\u200B春 梅', sex: 'FEMALE' } } as const
+  const herself = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '和春梅' })
+  expect.soft((await herself.ask(cadres.putCadre, own)).body).toMatchObject({ code: 'OWN_FILE' })
+  const file = await fileOf('石磊')
+  await writeFact(officer, file, { kind: 'KIN', from, answers: { relation: '妻子', name: '和 春梅' } })
+  expect((await herself.ask(cadres.getCadre, { params: file, query: { purpose: 'KEEPING' } })).body).toMatchObject({ code: 'OWN_FILE' })
+})

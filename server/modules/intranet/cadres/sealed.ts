@@ -1,0 +1,103 @@
+/** The sealed part of a file is opened by two people, or by one in an emergency, of which a head must take note. Either way it ends by itself. */
+import * as contract from '#contract/intranet/cadres'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import {
+  type Call,
+  cannot,
+  comesAfter,
+  type Context,
+  insert,
+  keyOfMoment,
+  type Node,
+  pageOf,
+  sentAgain,
+  type Services,
+  sql,
+  type TasksOf,
+} from '#platform'
+import { dayOf } from '#rules'
+import { askHead } from './approvals.ts'
+import { at, getFile, isOwn } from './file.ts'
+
+/** How long it stays open. */
+const minutes = { AGREED: 24 * 60, EMERGENCY: 30 }
+
+/** @throws DomainError AGREEMENT_NEEDED, OWN_FILE, NOT_NOTED */
+export async function openSealed(
+  ctx: Context,
+  services: Services,
+  { node, params, body }: Call<typeof contract.openSealed>,
+): Promise<void> {
+  const { cadreId, openingId: id } = params
+  const { id: accountId, name } = ctx.account
+  const file = await getFile(ctx, node, cadreId)
+  await ctx.query(sql`select pg_advisory_xact_lock(hashtextextended(${`opening ${accountId}`}, 0))`)
+  const before = await ctx.find(sql<{ cadreId: string; accountId: string; kind: string; reason: string }>`
+    select cadre_id, account_id, kind, reason from cadres.opening where county = ${node.county} and id = ${id}`)
+  if (sentAgain(before, { cadreId, accountId }, body) !== undefined) return
+  if (body.kind === 'AGREED') {
+    await askHead(ctx, services, node, [cadreId], {
+      operation: contract.openSealed,
+      about: {
+        zh: `开启${file.name}档案的密封部分一天：${body.reason}`,
+        en: `Open the sealed part of the file of ${file.name} for a day: ${body.reason}`,
+      },
+      asked: { params, body },
+      matter: [cadreId],
+    })
+  } else if (await ctx.find(sql`select from cadres.opening where account_id = ${accountId} and kind = 'EMERGENCY' and noted_by is null`)) {
+    throw cannot(
+      'NOT_NOTED',
+      '您上一次紧急开启，负责人还没有确认。请改为申请两人同意。',
+      'No head has taken note of your last emergency yet. Ask for it to be agreed instead.',
+    )
+  }
+  const until = new Date(ctx.now.getTime() + minutes[body.kind] * 60_000)
+  await ctx.query(insert('cadres.opening', { ...at(node), ...body, id, cadreId, accountId, byName: name, until }))
+  ctx.happened(body.kind === 'AGREED' ? 'cadres.sealed.opened' : 'cadres.sealed.broken', node, cadreId)
+}
+
+/** By whoever opened it, or by a head, who thereby takes note of what another did. */
+export async function endOpening(ctx: Context, office: Node, id: string): Promise<void> {
+  const { id: me, name } = ctx.account
+  const isHead = holds(ctx.post.role, 'decide:personnel', true)
+  const { cadreId } = await ctx.get(sql<{ cadreId: string }>`
+    update cadres.opening o set until = least(until, ${ctx.now}), noted_by = coalesce(noted_by, case when account_id <> ${me} then ${name}::text end)
+    from cadres.file f where f.county = o.county and f.id = o.cadre_id and not ${isOwn(ctx)}
+      and o.county = ${office.county} and o.id = ${id} and o.node_id = ${office.id} and (account_id = ${me} or ${isHead}::boolean) returning cadre_id`)
+  ctx.happened('cadres.sealed.closed', office, cadreId)
+}
+
+export async function listOpenings(
+  ctx: Context,
+  office: Node,
+  { cursor, limit }: QueryOf<typeof contract.listOpenings>,
+): Promise<ReturnsOf<typeof contract.listOpenings>> {
+  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listOpenings>['items'][number] & { key: string }>`
+    select ${keyOfMoment(sql`o.at`)} as key, o.id, o.cadre_id, f.name, o.by_name, o.kind, o.reason, o.at, o.until, o.noted_by
+    from cadres.opening o join cadres.file f on f.county = o.county and f.id = o.cadre_id
+    where o.node_id = ${office.id} and not ${isOwn(ctx)} and ${comesAfter(cursor, { at: sql`o.at`, id: sql`o.id` })}
+    order by o.at desc, o.id desc limit ${limit + 1}`)
+  return pageOf(rows, limit)
+}
+
+/** A head is asked to take note of each emergency of another. */
+export const toNote: TasksOf = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'decide:personnel', true)) return []
+  const waiting = await ctx.query(sql<{ id: string; byName: string; at: string }>`
+    select o.id, o.by_name, o.at from cadres.opening o join cadres.file f on f.county = o.county and f.id = o.cadre_id
+    where o.node_id = ${post.node.id} and o.kind = 'EMERGENCY' and o.noted_by is null and o.account_id <> ${ctx.account.id} and not ${isOwn(ctx)}`)
+  return waiting.map(({ id, byName, at: moment }) => ({
+    key: `opening ${id}`,
+    kind: 'cadres.note',
+    title: { zh: `${byName}紧急开启了一份档案的密封部分`, en: `${byName} opened the sealed part of a file in an emergency` },
+    note: { zh: '请看理由是否成立。确认后立即重新密封。', en: 'See whether the reason holds. Taking note seals it again at once.' },
+    act: { zh: '去确认', en: 'Take note' },
+    href: '/console/looks?view=openings',
+    postId: post.id,
+    since: dayOf(new Date(moment)),
+    due: dayOf(new Date(moment)),
+  }))
+}

@@ -1,0 +1,19 @@
+import { ages, paperClasses } from '#contract/intranet/dossier'
+import { factKinds, levels, openingKinds, purposes, sexes, unitKinds } from '#contract/intranet/personnel'
+import type { Placement } from '#platform'
+
+const byCounty = { placement: 'distributed', by: 'county' } as const
+
+export const tables: Placement[] = [
+  { table: 'cadres.file', ...byCounty, values: { sex: sexes } },
+  { table: 'cadres.unit', ...byCounty, values: { kind: unitKinds, level: levels } },
+  { table: 'cadres.position', ...byCounty, values: { level: levels } },
+  { table: 'cadres.fact', ...byCounty, values: { kind: factKinds }, sealed: [{ column: 'answers_sealed' }] },
+  { table: 'cadres.wording', ...byCounty, sealed: [{ column: 'answers_sealed' }] },
+  { table: 'cadres.paper', ...byCounty, values: { class: paperClasses } },
+  { table: 'cadres.scan', ...byCounty },
+  { table: 'cadres.portrait', ...byCounty },
+  { table: 'cadres.ruling', ...byCounty, values: { age: ages } },
+  { table: 'cadres.look', ...byCounty, values: { purpose: purposes } },
+  { table: 'cadres.opening', ...byCounty, values: { kind: openingKinds } },
+]

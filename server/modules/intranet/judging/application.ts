@@ -1,0 +1,92 @@
+/** An application inside: how it arrives, is read, and comes to stand by its seats. */
+import type { judgingStates, reviewerVerdicts } from '#contract/intranet/judging'
+import type { Stream } from '#modules/core/exchange'
+import { cannot, type Context, insert, type Node, type RawBuilder, type Services, sql } from '#platform'
+import { tracks } from '#procedures/definitions'
+import { count, everywhere, type Sentence } from '#rules'
+import { type Application, applications } from '#modules/public-services/talents'
+
+export type State = (typeof judgingStates)[number]
+export type Verdict = (typeof reviewerVerdicts)[number]
+export type Keys = Pick<Services, 'secrets'>
+
+export const undecided: readonly State[] = ['ARRIVED', 'REVIEWED', 'TO_DECIDE']
+
+export interface Judged {
+  county: string
+  id: string
+  state: State
+  said: Application
+  /** What reviewers read. */
+  text: string | null
+  seats: { accountId: string; name: string; verdict: Verdict | null; opinion: string }[]
+}
+
+export const saidIn = ({ secrets }: Keys, sealed: Buffer): Application => JSON.parse(secrets.open(sealed)) as Application
+export const trackOf = ({ track }: Application): Sentence => tracks[track]?.words ?? { zh: track, en: track }
+export const leastVerdicts = (): number => count('TALENT-REVIEW', 'min', everywhere)
+export const isVerdict = ({ verdict }: { verdict: Verdict | null }): boolean => verdict !== null && verdict !== 'ASIDE'
+
+/** SQL: the row of this alias is the office's own, and not that of one below. */
+export const isAt = (alias: string, { county, path }: Pick<Node, 'county' | 'path'>): RawBuilder<boolean> =>
+  sql<boolean>`${sql.ref(`${alias}.county`)} = ${county} and ${sql.ref(`${alias}.path`)} = ${path}`
+
+/** Held until the commit. @throws DomainError NOT_FOUND */
+export async function readJudged(ctx: Context, keys: Keys, office: Pick<Node, 'county' | 'path'>, id: string): Promise<Judged> {
+  const { state, saidSealed, textSealed } = await ctx.get(sql<{ state: State; saidSealed: Buffer; textSealed: Buffer | null }>`
+    select state, said_sealed, text_sealed from judging.application a where ${isAt('a', office)} and id = ${id} for update`)
+  const seats = await ctx.query(sql<{ accountId: string; name: string; verdict: Verdict | null; sealed: Buffer | null }>`
+    select s.account_id, a.name, s.verdict, s.opinion_sealed as sealed from judging.seat s join platform.account a on a.id = s.account_id
+    where s.county = ${office.county} and s.application_id = ${id}`)
+  return {
+    county: office.county,
+    id,
+    state,
+    said: saidIn(keys, saidSealed),
+    text: textSealed && keys.secrets.open(textSealed),
+    seats: seats.map(({ sealed, ...seat }) => ({ ...seat, opinion: sealed === null ? '' : keys.secrets.open(sealed) })),
+  }
+}
+
+/** @throws DomainError WRONG_STATE */
+export function mustBeUndecided({ state }: Judged): void {
+  if (state === 'WITHDRAWN') throw cannot('WRONG_STATE', '这份申报已经撤回，不用再评。', 'It was withdrawn, and needs no review.')
+  if (!undecided.includes(state)) throw cannot('WRONG_STATE', '这份申报已经审定，不能再改。', 'It has been decided, and stays so.')
+}
+
+/** After its seats have changed: with too few it is the office's again, and once all have answered the head's. */
+export const settle = (ctx: Context, { county, id }: Judged): Promise<unknown> =>
+  ctx.query(sql`
+    update judging.application set state = (
+      select case when count(*) < ${leastVerdicts()} then 'ARRIVED' when count(verdict) < count(*) then 'REVIEWED' else 'TO_DECIDE' end
+      from judging.seat where county = ${county} and application_id = ${id} and verdict is distinct from 'ASIDE')
+    where county = ${county} and id = ${id}`)
+
+/** Whatever was said of it and about it goes. */
+async function withdraw(ctx: Context, keys: Keys, id: string): Promise<void> {
+  const found = await ctx.find(sql<{ sealed: Buffer }>`select said_sealed as sealed from judging.application where id = ${id} for update`)
+  if (found === undefined) return
+  const rest = { ...saidIn(keys, found.sealed), name: '', unit: '', line: '', signers: '', work: '', recommendation: '' }
+  await ctx.query(sql`delete from judging.seat where application_id = ${id}`)
+  await ctx.query(sql`
+    update judging.application set state = 'WITHDRAWN', said_sealed = ${keys.secrets.seal(JSON.stringify(rest))}, text_sealed = null where id = ${id}`)
+}
+
+/** The programme is the province's: its committee judges. An application does not change once it was sent. */
+export const arriving: Stream<Application> = {
+  ...applications,
+  async receive(ctx, services, id, said) {
+    if (said === null) return withdraw(ctx, services, id)
+    const office = await ctx.find(sql<{ county: string; path: string }>`
+      select county, path from organisations.organisation
+      where county = ${`${said.number.slice(0, 2)}0000`} and kind = 'LOCAL_COMMITTEE' and dissolved_on is null order by path limit 1`)
+    if (office === undefined)
+      throw cannot(
+        'WRONG_STATE',
+        '内网还没有省委这个组织，请先导入组织。',
+        'The provincial committee is not known here; import the tree first.',
+      )
+    const row = { ...office, id, state: 'ARRIVED', dueOn: said.dueOn, saidSealed: services.secrets.seal(JSON.stringify(said)) }
+    await ctx.query(sql`${insert('judging.application', row)} on conflict do nothing`)
+  },
+}

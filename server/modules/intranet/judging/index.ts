@@ -1,0 +1,39 @@
+/** Judging 人才评审, on the intranet only: blind review of applications that came in from outside. Only whether they were chosen goes back. */
+import * as contract from '#contract/intranet/judging'
+import { streams } from '#modules/core/exchange'
+import { done, handle, type Module } from '#platform'
+import { arriving } from './application.ts'
+import { decide, getJudged, listJudged, putReviewers } from './office.ts'
+import { declareTies, listMyReviews, putVerdict } from './reviewer.ts'
+import { seed } from './demo/seed.ts'
+import { tasks } from './tasks.ts'
+
+const byCounty = { placement: 'distributed', by: 'county' } as const
+
+export const judging: Module = {
+  name: 'judging',
+  tables: [
+    {
+      table: 'judging.application',
+      ...byCounty,
+      values: { state: contract.judgingStates },
+      sealed: [{ column: 'said_sealed' }, { column: 'text_sealed' }],
+    },
+    { table: 'judging.seat', ...byCounty, values: { verdict: contract.reviewerVerdicts }, sealed: [{ column: 'opinion_sealed' }] },
+    { table: 'judging.reviewer', ...byCounty, sealed: [{ column: 'declared_sealed' }] },
+  ],
+  handlers: (services) => [
+    handle(contract.listJudged, (ctx, { node, query }) => listJudged(ctx, services, node, query)),
+    handle(contract.getJudged, (ctx, { node, params }) => getJudged(ctx, services, node, params.applicationId)),
+    handle(contract.putReviewers, (ctx, { node, params, body }) => done(putReviewers(ctx, services, node, params.applicationId, body))),
+    handle(contract.decideJudged, (ctx, { node, params, body }) => done(decide(ctx, services, node, params.applicationId, body.chosen))),
+    handle(contract.listMyReviews, (ctx, { node }) => listMyReviews(ctx, services, node)),
+    handle(contract.declareTies, (ctx, { node, body }) => done(declareTies(ctx, services, node, body))),
+    handle(contract.putVerdict, (ctx, { node, params, body }) => done(putVerdict(ctx, services, node, params.seatId, body))),
+  ],
+  provides() {
+    streams.set(arriving.name, arriving)
+  },
+  tasks,
+  seed,
+}

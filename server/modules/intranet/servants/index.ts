@@ -1,0 +1,32 @@
+/** Civil servants 公务员: grades, the yearly assessment and statistics. It keeps nothing itself: all is facts in the files of `cadres`. Intranet only. */
+import { consequences, finders } from '#modules/core/cases'
+import * as contract from '#contract/intranet/servants'
+import { handlePaper } from '#modules/portal/papers'
+import { handle, type Module } from '#platform'
+import { judgedBy, judges } from './decide.ts'
+import { figuresBook, figuresOn } from './figures.ts'
+import { findPeople, findUnits, list, tasks } from './list.ts'
+import { registrationPaper } from './documents.ts'
+import { seed } from './demo/seed.ts'
+import { getSheet, judgeSheet } from './yearly.ts'
+
+export const servants: Module = {
+  name: 'servants',
+  tables: [],
+  handlers: (services) => [
+    handle(contract.listServants, (ctx, { node, query }) => list(ctx, node, query.unitId)),
+    handlePaper(contract.getRegistrationPaper, (ctx, { node, params }) => registrationPaper(ctx, services, node, params.cadreId)),
+    handle(contract.getYearlySheet, (ctx, { node, params }) => getSheet(ctx, node, params.unitId, params.year)),
+    handle(contract.getServantFigures, (ctx, { node, query }) => figuresOn(ctx, node, query.on)),
+    handlePaper(contract.getServantFiguresBook, (ctx, { node, query }) => figuresBook(ctx, node, query.on)),
+  ],
+  tasks,
+  provides() {
+    finders.set('servants.people', findPeople)
+    finders.set('servants.units', findUnits)
+    for (const [code, judge] of Object.entries(judges)) consequences.set(code, judgedBy(judge))
+    // Only its own page can fill in a sheet.
+    consequences.set('yearly-assessment', { ...judgedBy(judgeSheet), isOffered: () => Promise.resolve(false) })
+  },
+  seed,
+}

@@ -1,7 +1,0 @@
-import { baseKinds } from '#contract/maps'
-import type { Placement } from '#platform'
-
-export const tables: Placement[] = [
-  { table: 'maps.base', placement: 'reference', open: 'no persons', values: { kind: baseKinds }, sealed: [{ column: 'address_sealed' }] },
-  { table: 'maps.boundary', placement: 'reference', open: 'no persons' },
-]

@@ -1,0 +1,111 @@
+/** What a superior hands down: numbered application books, each issued once, and the quota of a year. */
+import type { listAdmissions, putBooks, putQuota } from '#contract/membership/admission'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { superiorsOf, trailOf } from '#modules/directory/organisations'
+import { cannot, type Context, inTurn, type Node, put, sql, wrong } from '#platform'
+import { dayOf } from '#rules'
+import { isWithin } from './rows.ts'
+import { say } from './progress.ts'
+
+type Board = ReturnsOf<typeof listAdmissions>
+
+const mostAtOnce = 1000
+
+/** Only a committee approves, and so only a committee keeps books (domain: modelling trap 10). */
+export const approves = ({ kind }: Pick<Node, 'kind'>): boolean => kind.endsWith('_COMMITTEE')
+
+/** Those above an organisation, the nearest first. */
+export const above = async (ctx: Context, { path }: Pick<Node, 'path'>) => trailOf(path, await superiorsOf(ctx, [path])).toReversed()
+
+/** @returns how many of these numbers are in stock afterwards @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+export async function setBooks(ctx: Context, committee: Node, { first, last, kept }: BodyOf<typeof putBooks>): Promise<number> {
+  if (!approves(committee))
+    throw cannot('KIND_NOT_APPLICABLE', '入党志愿书由党委保管，请选择党委。', 'Committees keep the books; choose a committee.')
+  const length = Number(last) - Number(first) + 1
+  if (first.length !== last.length || length < 1 || length > mostAtOnce) {
+    const zh = `末号要和首号位数相同、不小于首号，一次最多${mostAtOnce}本。`
+    throw wrong('INVALID', 'body.last', zh, `The last number is as long as the first and not below it; ${mostAtOnce} books at most.`)
+  }
+  const numbers = Array.from({ length }, (_, n) => String(Number(first) + n).padStart(first.length, '0'))
+  const these = sql`number = any(${numbers}::text[])`
+  await inTurn(ctx, 'admission books')
+  const foreign = await ctx.find(sql<{ number: string }>`
+    select number from admission.book where ${these} and organisation_id <> ${committee.id} order by number limit 1`)
+  if (foreign !== undefined && kept) {
+    const zh = `${foreign.number}号已经登记在别的党委，请对照志愿书核对；确是发给这里的，请对方先退回。`
+    throw wrong('INVALID', 'body.first', zh, `Another committee has ${foreign.number}. Check the book, or ask them to give it back.`)
+  }
+  const free = sql`${these} and organisation_id = ${committee.id} and member_id is null`
+  await ctx.query(
+    kept
+      ? sql`insert into admission.book (county, number, organisation_id)
+          select ${committee.county}, unnest(${numbers}::text[]), ${committee.id} on conflict do nothing`
+      : sql`delete from admission.book where ${free}`,
+  )
+  ctx.happened('admission.books.set', committee, committee.id, { data: { first, last, kept }, rows: length })
+  return (await ctx.query(sql`select from admission.book where ${free}`)).length
+}
+
+export const stockOf = (ctx: Context, committee: Node): Promise<NonNullable<Board['books']>> =>
+  ctx.get(sql<NonNullable<Board['books']>>`
+    select count(*) filter (where member_id is null)::int as free, count(*) filter (where member_id is not null and spoilt_on is null)::int as issued,
+      count(spoilt_on)::int as spoilt, min(number) filter (where member_id is null) as next
+    from admission.book where organisation_id = ${committee.id}`)
+
+/** Takes a book out of the stock of the committee that acts. @throws DomainError INVALID */
+export async function issueBook(ctx: Context, number: string, memberId: string): Promise<void> {
+  const { node } = ctx.post
+  const issued = await ctx.find(sql`
+    update admission.book set member_id = ${memberId}, issued_on = ${dayOf(ctx.now)}
+    where county = ${node.county} and number = ${number} and organisation_id = ${node.id} and member_id is null returning number`)
+  if (issued !== undefined) return
+  const { next } = await stockOf(ctx, node)
+  const { zh, en } =
+    next === null
+      ? say('没有库存了，请先在“发展党员”里登记领到的志愿书。', 'None is left: first take the books you have received into stock.')
+      : say(`下一本是${next}号。`, `The next one is ${next}.`)
+  throw wrong(
+    'INVALID',
+    'body.answers.bookNumber',
+    `这个编号不在${node.name}的库存里，或者已经发出。${zh}`,
+    `This book is not in stock, or was issued. ${en}`,
+  )
+}
+
+export const voidBook = (ctx: Context, memberId: string): Promise<unknown> =>
+  ctx.query(sql`update admission.book set spoilt_on = ${dayOf(ctx.now)} where member_id = ${memberId} and spoilt_on is null`)
+
+/** @throws DomainError SAME_PERSON */
+export async function setQuota(ctx: Context, node: Node, { year, planned }: BodyOf<typeof putQuota>): Promise<void> {
+  if (node.id === ctx.post.node.id)
+    throw cannot('SAME_PERSON', '发展党员计划由上级下达，不能给自己定。', 'A quota is set by a superior, not for oneself.')
+  await ctx.query(
+    put('admission.quota', ['county', 'organisationId', 'year'], { county: node.county, organisationId: node.id, year, planned }),
+  )
+  ctx.happened('admission.quota.set', node, node.id, { data: { year, planned } })
+}
+
+/** They have their book, and are not approved yet. */
+const underWay = ['PREVIEWED', 'SPOILT', 'FILLED', 'ADMITTED', 'INTERVIEWED']
+
+/** One sum for all who share the quota: nobody is shown who has used how much of it. */
+export async function quotaOf(ctx: Context, node: Node): Promise<Board['quota']> {
+  const year = Number(dayOf(ctx.now).slice(0, 4))
+  const places = [node, ...(await above(ctx, node))]
+  const set = await ctx.query(sql<{ organisationId: string; planned: number }>`
+    select organisation_id, planned from admission.quota where organisation_id = any(${places.map(({ id }) => id)}::uuid[]) and year = ${year}`)
+  const [nearest] = places.flatMap((place) =>
+    set.flatMap(({ organisationId, planned }) => (organisationId === place.id ? [{ place, planned }] : [])),
+  )
+  if (nearest === undefined) return null
+  const { place, planned } = nearest
+  const counted = await ctx.get(sql<{ admitted: number; underWay: number }>`
+    select count(*) filter (where extract(year from admitted_on) = ${year})::int as admitted,
+      count(*) filter (where state = any(${underWay}::text[]))::int as "underWay" from admission.way w where ${isWithin(place)}`)
+  const isReached = counted.admitted + counted.underWay >= planned
+  const sentence = say(
+    `${place.name}${year}年发展计划${planned}名：已批准${counted.admitted}名，预审合格、正在办理${counted.underWay}名。${isReached ? '计划已用完，再发展请先请示上级。' : '计划是上限，不是任务。'}`,
+    `${place.name} may admit ${planned} in ${year}: ${counted.admitted} approved, ${counted.underWay} under way. ${isReached ? 'That is all; ask the superior before any more.' : 'It is a limit, not a target.'}`,
+  )
+  return { planned, ...counted, sentence }
+}

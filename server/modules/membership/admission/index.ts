@@ -1,0 +1,23 @@
+/** Admission 发展党员: what the 25 steps (procedures/membership/admission.ts) check, count, print and do to the record of a person. */
+import { consequences } from '#modules/core/cases'
+import { followingMoves } from '#modules/directory/organisations'
+import type { Module } from '#platform'
+import { follow, followOthers } from './projections.ts'
+import { tasksOf } from './read.ts'
+import { routes } from './routes.ts'
+import { seed } from './demo/seed.ts'
+import { ofAdmissions } from './steps.ts'
+import { tables } from './tables.ts'
+
+export const admission: Module = {
+  name: 'admission',
+  tables,
+  handlers: routes,
+  projections: [followOthers, followingMoves('admission', ['admission.way'])],
+  tasks: tasksOf,
+  provides() {
+    consequences.set('admission', ofAdmissions)
+  },
+  seed,
+  jobs: (services) => [follow(services)],
+}

@@ -1,0 +1,109 @@
+/** Somebody who was on their way before the platform goes on at their stage. Only the days that the record lacks are asked for, and the superior confirms them. */
+import { randomUUID } from 'node:crypto'
+import { openWithPast } from '#modules/core/cases'
+import { joinAdmission } from '#contract/membership/admission'
+import { stages } from '#contract/directory/members'
+import type { BodyOf } from '#contract/operation'
+import { accountsOf, cannot, type Context, DomainError, inTurn, mustAgree, type Node, type Services, sql, wrong } from '#platform'
+import type { Answers } from '#procedures'
+import { dated, dayOf, examinationsBy, probationExtendedUntil, talkBy, targetFrom } from '#rules'
+import { mustBeAdult } from './stepDates.ts'
+import { findOnFile, mustAdmit, type OnFile, rowsWhere } from './rows.ts'
+import { defined, said } from './progress.ts'
+
+type Body = BodyOf<typeof joinAdmission>
+
+/** SQL: is the member `m` on their way by the roster? */
+export const isOnTheWay = sql<boolean>`m.stage in ('APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET', 'PROBATIONARY') and m.membership in ('NONE', 'NORMAL')`
+
+/** What is known of the steps behind them. @throws DomainError INVALID, DATES_DISAGREE */
+function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string, today: string): Answers {
+  const dayOfStage = (key: 'appliedOn' | 'activistOn' | 'targetOn') => {
+    const day = body[key]
+    if (day === undefined || day > today)
+      throw wrong('INVALID', `body.${key}`, '请照纸质材料填写，不能晚于今天。', 'Give the day that stands on the paper, not after today.')
+    mustBeAdult(bornOn, day, county, `body.${key}`)
+    return day
+  }
+  if (stage === 'APPLICANT') return { appliedOn: dayOfStage('appliedOn'), dueOn: talkBy(dayOfStage('appliedOn'), county).day }
+  if (stage === 'PROBATIONARY') {
+    const [admittedOn, { extendedUntil }] = [joinedOn ?? today, body]
+    const { earliest, latest, sentence } = probationExtendedUntil(admittedOn, county)
+    if (extendedUntil !== undefined && (extendedUntil < earliest || extendedUntil > latest))
+      throw wrong('DATES_DISAGREE', 'body.extendedUntil', sentence.zh, sentence.en)
+    return { admittedOn, observed: examinationsBy(admittedOn, today, county), ...(extendedUntil && { extendedUntil }) }
+  }
+  const activistOn = dayOfStage('activistOn')
+  if (stage === 'ACTIVIST') return { activistOn, examined: examinationsBy(activistOn, today, county) }
+  const [targetOn, { day, sentence }] = [dayOfStage('targetOn'), targetFrom(activistOn, county)]
+  if (targetOn < day) throw wrong('DATES_DISAGREE', 'body.targetOn', sentence.zh, sentence.en)
+  return { activistOn, targetOn }
+}
+
+/** Stage and days take the place of steps that the committee would have taken. @throws DomainError AGREEMENT_NEEDED */
+async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, id: string, body: Body, file: OnFile) {
+  const past = pastOf(file, body, branch.county, dayOf(ctx.now))
+  const days = Object.entries(defined.forms['joined'] ?? {}).filter(([key]) => said(past, key) !== '')
+  const told = (language: 'zh' | 'en') => [
+    stages.words[file.stage as 'ACTIVIST'][language],
+    ...days.map(([key, { words }]) => `${words[language]} ${dated(said(past, key))[language]}`),
+  ]
+  await mustAgree(ctx, services, {
+    operation: joinAdmission,
+    needs: 'change:organisation',
+    node: branch,
+    about: {
+      zh: `${branch.name}的${file.name}接着办入党手续：${told('zh').join('，')}。请对照党委的备案和审批材料。`,
+      en: `${file.name} of ${branch.name} goes on with their admission: ${told('en').join(', ')}. Compare what the committee has on file.`,
+    },
+    asked: { params: { organisationId: branch.id, admissionId: id }, body },
+    matter: [body.memberId],
+    concerns: [...(await accountsOf(ctx, [body.memberId])).values()],
+  })
+}
+
+/** The same again changes nothing. @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE, SAME_PERSON, KIND_NOT_APPLICABLE, DATES_DISAGREE, AGREEMENT_NEEDED */
+export async function join(ctx: Context, services: Services, branch: Node, id: string, body: Body): Promise<void> {
+  const { memberId } = body
+  mustAdmit(branch)
+  await inTurn(ctx, `case ${id}`)
+  const isOnWay = await ctx.find(sql<{ is: boolean }>`
+    select ${isOnTheWay} as "is" from members.member m where county = ${branch.county} and id = ${memberId} and organisation_id = ${branch.id} for update`)
+  const file = await findOnFile(ctx, memberId)
+  if (isOnWay === undefined || file === undefined) throw new DomainError('NOT_FOUND')
+  const theirs = await rowsWhere(ctx, sql`member_id = ${memberId} and (closed_on is null or id = ${id})`)
+  if (theirs.some((row) => row.id === id)) return
+  if ((await ctx.find(sql`select from cases.case where id = ${id}`)) !== undefined) throw new DomainError('ID_TAKEN')
+  if (theirs.length > 0 || !isOnWay.is)
+    throw cannot(
+      'WRONG_STATE',
+      `${file.name}已经在办理，或者不在发展过程中。请刷新后再看。`,
+      `${file.name} is here already, or not on their way.`,
+    )
+  if (ctx.account.subjectId === memberId)
+    throw cannot('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
+  if (file.stage !== 'APPLICANT') await mustBeConfirmed(ctx, services, branch, id, body, file)
+  await goOn(ctx, services, branch, id, file, body, ctx.account)
+  ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
+}
+
+/** Opens their case at the stage that the roster gives. @param by who writes it down */
+export async function goOn(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  id: string,
+  file: OnFile,
+  body: Body,
+  by: { id: string | null; name: string | null },
+): Promise<void> {
+  const { memberId } = body
+  const today = dayOf(ctx.now)
+  const past = pastOf(file, body, branch.county, today)
+  const isApplicant = file.stage === 'APPLICANT'
+  const answers = { candidate: { memberId, name: file.name }, ...(isApplicant && past) }
+  const opening = { step: 'open', side: 'branch', nodeId: branch.id, accountId: by.id, byName: by.name, answers }
+  const joining = { step: 'join', side: 'machine', nodeId: null, accountId: null, byName: null, answers: { ...past, joinedAs: file.stage } }
+  const rows = (isApplicant ? [opening] : [opening, joining]).map((row) => ({ ...row, id: randomUUID(), on: today }))
+  await openWithPast(ctx, services, { id, organisation: branch, procedure: 'admission', rows })
+}

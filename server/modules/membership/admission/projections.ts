@@ -1,0 +1,73 @@
+/** An admission follows what happens elsewhere: a meeting is confirmed, the person moves or dies, the branch is merged. */
+import { randomUUID } from 'node:crypto'
+import { moveByItself, openWithPast, readWhole, type Whole } from '#modules/core/cases'
+import { findNode } from '#modules/directory/organisations'
+import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
+import { dayOf } from '#rules'
+import { candidateOf, findOnFile, type OnFile, rowsWhere, wayOf } from './rows.ts'
+import { outcomeOf, statesOfMeetings } from './votes.ts'
+import { nextOf } from './progress.ts'
+
+/** A job for each, since only jobs can open a case. The steps before a meeting may be written down after it, so a step is a reason to look too. */
+export const followOthers: Projection = {
+  name: 'admission.follow',
+  listens: [
+    'meetings.gathering.confirmed',
+    'meetings.gathering.amended',
+    'members.member.changed',
+    'members.member.transferred',
+    'cases.case.moved',
+  ],
+  async apply(ctx, events) {
+    const of = (module: string) => events.filter(({ type }) => type.startsWith(module))
+    const places = of('meetings.').map(({ nodeId }) => nodeId)
+    const people = of('members.').map(({ subjectId }) => subjectId)
+    const moved = of('cases.').flatMap(({ subjectId, data }) => (data['procedure'] === 'admission' ? [subjectId] : []))
+    if (places.length + people.length + moved.length === 0) return
+    const counties = [...new Set(events.map(({ county }) => county))]
+    const rows = await rowsWhere(
+      ctx,
+      sql`closed_on is null and (member_id = any(${people}::uuid[])
+        or (state = any(${statesOfMeetings}::text[]) and (organisation_id = any(${places}::uuid[]) or (county = any(${counties}::text[]) and id = any(${moved}::uuid[])))))`,
+    )
+    for (const { county, id } of rows) await addJob(ctx, 'admission.follow', { county, id }, { key: `admission.follow ${id}` })
+  },
+  // What has followed stays.
+  async reset() {},
+  refills: true,
+}
+
+/** Has the record gone another way than this case: out of the file, or into a membership that it did not give? */
+function hasParted(whole: Whole, { stage, membership }: OnFile, today: string): boolean {
+  const number = nextOf(wayOf(whole), today)?.number ?? 0
+  // The file of a full member is archived, whatever becomes of them.
+  if (number === 25) return false
+  if (stage === 'FORMER' || stage === 'FULL' || membership === 'TERMINATED') return true
+  return (stage === 'PROBATIONARY') !== number > 17
+}
+
+/** The old branch keeps its case, closed; the new one has one with every step of it. */
+async function moveAlong(ctx: Context, services: Services, whole: Whole, branchId: string): Promise<void> {
+  const organisation = await findNode(ctx, branchId)
+  await moveByItself(ctx, services, whole, 'moveOn')
+  if (organisation === undefined) return
+  const answers = { formerBranch: whole.offices.get('branch')?.name ?? '' }
+  const arrival = { step: 'arrive', side: 'machine', nodeId: null, accountId: null, byName: null, on: dayOf(ctx.now), answers }
+  const rows = [...whole.rows, arrival].map((row) => ({ ...row, id: randomUUID() }))
+  await openWithPast(ctx, services, { id: randomUUID(), organisation, procedure: 'admission', rows })
+}
+
+/** Looks at how things stand, whatever the reason was; so it may be done any number of times. */
+export const follow = (services: Services): Job => ({
+  name: 'admission.follow',
+  async work(ctx, { county, id }) {
+    const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    if (whole.closedOn !== null) return
+    const file = await findOnFile(ctx, candidateOf(whole).memberId)
+    if (file === undefined) return moveByItself(ctx, services, whole, 'moveOn')
+    if (hasParted(whole, file, dayOf(ctx.now))) return moveByItself(ctx, services, whole, 'end')
+    if (file.organisationId !== whole.organisationId) return moveAlong(ctx, services, whole, file.organisationId)
+    const { decided } = await outcomeOf(ctx, whole)
+    if (decided !== undefined) await moveByItself(ctx, services, whole, decided.step)
+  },
+})

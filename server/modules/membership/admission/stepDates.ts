@@ -1,0 +1,74 @@
+/** The day of a step stands in order with the others: when it is written down, and when it is corrected. */
+import type { EntryRow, Whole } from '#modules/core/cases'
+import { cannot, wrong } from '#platform'
+import { type Answers, latestOf } from '#procedures'
+import { adultFrom, approvalBy, type Sentence, targetFrom } from '#rules'
+import { defined, earliestOf, said, say, type Way } from './progress.ts'
+
+type Row = Pick<EntryRow, 'step' | 'side' | 'answers'>
+
+const formOf = (step: string) => defined.forms[defined.steps[step]?.form ?? ''] ?? {}
+export const answersAfter = (rows: readonly Row[]): Answers => latestOf(rows.map(({ step, answers }) => ({ form: formOf(step), answers })))
+
+/** @throws DomainError DATES_DISAGREE when they were not of age on that day */
+export function mustBeAdult(bornOn: string, day: string, county: string, path: string): void {
+  const { day: from, sentence } = adultFrom(bornOn, { on: day, at: county })
+  if (day < from) throw wrong('DATES_DISAGREE', path, sentence.zh, sentence.en)
+}
+
+/** Which answer of a step is too early or too late. @param way as it stood before the step */
+export function outOfTime(step: string, way: Omit<Way, 'state'>, answers: Answers): { key: string; sentence: Sentence } | undefined {
+  if (step === 'join' && said(answers, 'targetOn') !== '') {
+    const { day, sentence } = targetFrom(said(answers, 'activistOn'), way.county)
+    if (said(answers, 'targetOn') < day) return { key: 'targetOn', sentence }
+  }
+  const earliest = earliestOf(step, way)
+  const days = Object.entries(formOf(step)).flatMap(([key, { type }]) => (type === 'day' && said(answers, key) !== '' ? [key] : []))
+  const key = days.find((one) => said(answers, one) < (earliest?.day ?? ''))
+  if (earliest !== null && key !== undefined) return { key, sentence: earliest.sentence }
+  if (step !== 'approve') return undefined
+  const { day, atTheLatest, sentence } = approvalBy(said(way.answers, 'admittedOn'), way.county)
+  const [on, { zh, en }] = [said(answers, 'approvedOn'), sentence]
+  if (on > atTheLatest) return { key: 'approvedOn', sentence: say(`${zh}。请点“退回支部重新办”。`, `${en}. Send it back to the branch.`) }
+  const lacksReason = on > day && said(answers, 'delay') === ''
+  return lacksReason ? { key: 'delay', sentence: say(`请写明特殊情况。${zh}`, `Give the special reason. ${en}`) } : undefined
+}
+
+export const isCorrection = (step: string): boolean => step === 'amend' || step === 'rectify'
+
+const givenAt = (rows: readonly Row[], key: string): number =>
+  rows.findLastIndex(({ step, answers }) => !isCorrection(step) && answers[key] !== undefined)
+
+/** The steps as they should have been written down: each corrected day in its place, and the corrections left out. */
+export function asCorrected<R extends Row>(rows: readonly R[]): R[] {
+  return rows.reduce((kept: R[], row) => {
+    if (!isCorrection(row.step)) return [...kept, row]
+    const key = said(row.answers, 'which')
+    const at = givenAt(kept, key)
+    return kept.map((one, n) => (n === at ? { ...one, answers: { ...one.answers, [key]: row.answers['day'] } } : one))
+  }, [])
+}
+
+/** The days on record that this step can correct: the branch only its own, and until the committee has relied on them. */
+export function correctable({ rows, life }: Whole, step: string): Record<string, Sentence> {
+  const isOwn = (at: number) => rows[at]?.side === 'branch' && rows.slice(at).every(({ side }) => side !== 'committee')
+  const all = Object.entries(formOf(step)['which']?.options ?? {})
+  return Object.fromEntries(all.filter(([key]) => key in life.answers && (step === 'rectify' || isOwn(givenAt(rows, key)))))
+}
+
+/** Every step from the corrected one on is judged again. @throws DomainError WRONG_STATE, DATES_DISAGREE */
+export function mustBearCorrection(whole: Whole, step: string, answers: Answers): void {
+  const key = said(answers, 'which')
+  if (!(key in whole.life.answers))
+    throw cannot('WRONG_STATE', '这一步还没有登记日子，请另选一步。', 'That step has no day yet; choose another.')
+  if (!(key in correctable(whole, step)))
+    throw cannot('WRONG_STATE', '党委已经按这个日子办过，请党委更正。', 'The committee has relied on that day; ask it to correct it.')
+  const rows = asCorrected<Row>([...whole.rows, { step, side: '', answers }])
+  for (const [n, row] of [...rows.entries()].slice(givenAt(rows, key))) {
+    const { sentence } = outOfTime(row.step, { answers: answersAfter(rows.slice(0, n)), county: whole.county }, row.answers) ?? {}
+    const { words = defined.words } = defined.steps[row.step] ?? {}
+    if (sentence === undefined) continue
+    const [zh, en] = [`这样改，“${words.zh}”就不合规定：${sentence.zh}`, `Then “${words.en}” would break the rules: ${sentence.en}`]
+    throw wrong('DATES_DISAGREE', 'body.answers.day', zh, en)
+  }
+}

@@ -1,0 +1,182 @@
+/** The dues of members, month by month. They are read by the member's id in whatever county they were written, so a transfer copies nothing. */
+import type { z } from 'zod'
+import type { DuesAccount, DuesAssessment } from '#contract/membership/dues'
+import { nameOf } from '#modules/directory/organisations'
+import { type Context, type Node, type RawBuilder, type Secrets, sql, wrong } from '#platform'
+import {
+  dayOf,
+  type DuesMonth,
+  duesMonths,
+  lastMonthAhead,
+  monthAfter,
+  type MonthPart,
+  monthsInWords,
+  paidThrough,
+  type When,
+} from '#rules'
+import { listEntries } from './entries.ts'
+
+type Assessment = z.output<typeof DuesAssessment>
+/** What is sealed of an assessment. */
+export type Secret = Pick<Assessment, 'category' | 'fen' | 'percent' | 'sentence' | 'reason'>
+
+interface Stored extends Pick<Assessment, 'from' | 'monthly' | 'byName' | 'on'> {
+  id: string
+  memberId: string
+  until: string | null
+  anew: boolean
+  sealed: Buffer | null
+}
+
+interface Stay {
+  memberId: string
+  from: string
+  to: string | null
+  name: string
+}
+
+interface Payer {
+  memberId: string
+  name: string
+  county: string
+  organisationId: string
+  joinedOn: string
+  probationary: boolean
+  /** Belongs to a branch today. */
+  isAtHome: boolean
+}
+
+export interface Account extends Payer {
+  /** Assessments and reliefs, in the order in which they were written. */
+  written: Stored[]
+  /** The assessments that count. */
+  assessed: Stored[]
+  stays: Stay[]
+  /** Up to the last month that may be paid today. */
+  months: DuesMonth[]
+  paidUntil: string | null
+}
+
+export const whenAt = (ctx: Context, { county }: { county: string }): When => ({ on: dayOf(ctx.now), at: county })
+export const thisMonth = (ctx: Context): string => dayOf(ctx.now).slice(0, 7)
+
+const isAtHome = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
+  and exists (select from members.affiliation a where a.county = m.county and a.member_id = m.id and a.valid_to is null))`
+
+/** @param which about `m`, a member */
+async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<Account[]> {
+  const payers = await ctx.query(sql<Payer>`
+    select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isAtHome} as is_at_home
+    from members.member m where ${which} and m.joined_on is not null order by is_at_home desc, m.pinyin, m.id`)
+  const ids = payers.map(({ memberId }) => memberId)
+  if (ids.length === 0) return []
+  const [written, paid, stays] = await Promise.all([
+    ctx.query(sql<Stored>`
+      select id, member_id, from_month as "from", until_month as until, anew, monthly::float8, sealed, by_name, on_day as "on"
+      from dues.assessment where member_id = any(${ids}::uuid[]) order by place`),
+    ctx.query(sql<MonthPart & { memberId: string }>`
+      select e.member_id, p.month, sum(p.fen)::float8 as fen from dues.entry e, jsonb_to_recordset(e.months) as p(month text, fen bigint)
+      where e.member_id = any(${ids}::uuid[]) group by 1, 2`),
+    ctx.query(sql<Stay>`
+      select a.member_id, a.valid_from as "from", a.valid_to as "to", ${nameOf(sql`a.organisation_id`)} as name from members.affiliation a
+      where (a.county, a.member_id) in (
+        select unnest(former_counties || county), id from members.member where id = any(${ids}::uuid[]))
+      order by a.valid_from, a.valid_to nulls last`),
+  ])
+  const [writtenOf, paidOf, staysOf] = [byMember(written), byMember(paid), byMember(stays)]
+  return payers.map((payer) => {
+    const own = { written: writtenOf(payer), stays: staysOf(payer) }
+    const all = own.written.filter(({ until }) => until === null)
+    const assessed = all.slice(
+      Math.max(
+        0,
+        all.findLastIndex(({ anew }) => anew),
+      ),
+    )
+    const facts = { ...payer, ...own, assessed, relieved: reliefsIn(own.written), paid: paidOf(payer) }
+    const months = duesMonths(facts, lastMonthAhead(whenAt(ctx, payer)))
+    return { ...payer, ...own, assessed, months, paidUntil: paidThrough(months, thisMonth(ctx)) }
+  })
+}
+
+function byMember<Row extends { memberId: string }>(rows: readonly Row[]): (payer: Payer) => Row[] {
+  const groups = Map.groupBy(rows, ({ memberId }) => memberId)
+  return ({ memberId }) => groups.get(memberId) ?? []
+}
+
+const reliefsIn = (written: readonly Stored[]) =>
+  written.flatMap(({ from, until, monthly }) => (until === null ? [] : [{ from, until, monthly }]))
+
+/** Those who belong to this branch today, in the order of their names. @param among only these */
+export const accountsAt = (ctx: Context, { county, id }: Node, among?: readonly string[]): Promise<Account[]> =>
+  readAccounts(
+    ctx,
+    sql`m.county = ${county} and m.organisation_id = ${id} and ${isAtHome} ${among === undefined ? sql`` : sql`and m.id = any(${among}::uuid[])`}`,
+  )
+
+/** One member whom the caller may see; undefined for whoever was never admitted. */
+export const findAccount = async (ctx: Context, memberId: string | null): Promise<Account | undefined> =>
+  (await readAccounts(ctx, sql`m.id = ${memberId}`))[0]
+
+/**
+ * 党费交至: the last month, `YYYY-MM`, up to which nothing is open. While no month is paid, it is the one before the first that is due here. Null where
+ * the dues are kept on paper, or the caller may not see the member.
+ */
+export async function paidUntil(ctx: Context, county: string, memberId: string): Promise<string | null> {
+  const [account] = await readAccounts(ctx, sql`m.county = ${county} and m.id = ${memberId}`)
+  const first = account?.months.find(({ month, due }) => due > 0 && month <= thisMonth(ctx))
+  return account?.paidUntil ?? (first === undefined ? null : monthAfter(first.month, -1))
+}
+
+/** Whoever else writes for one of these members waits until this transaction has ended, in whichever branch. */
+export const holdAccounts = (ctx: Context, memberIds: readonly string[]): Promise<unknown> =>
+  ctx.query(sql`select pg_advisory_xact_lock(hashtextextended('dues of ' || id, 0)) from unnest(${memberIds.toSorted()}::uuid[]) as id`)
+
+/** The accounts of those who are named in a request, each once, held. @throws DomainError NOT_ON_ROSTER */
+export async function takeAccounts<Item extends { memberId: string }>(
+  ctx: Context,
+  branch: Node,
+  items: readonly Item[],
+  pathOf = (n: number) => `body.items.${n}`,
+): Promise<(Item & { account: Account; path: string })[]> {
+  const ids = items.map(({ memberId }) => memberId)
+  await holdAccounts(ctx, ids)
+  const found = new Map((await accountsAt(ctx, branch, ids)).map((account) => [account.memberId, account]))
+  return items.map((item, n) => {
+    const [account, path] = [found.get(item.memberId), pathOf(n)]
+    found.delete(item.memberId)
+    if (account !== undefined) return { ...item, account, path }
+    const zh = '名单里有人不在本支部，或列了两次。党费交给组织关系所在的支部，请刷新名单再试。'
+    const en = 'Somebody is not in this branch, or is named twice. Dues are paid to the home branch; open the list again.'
+    throw wrong('NOT_ON_ROSTER', `${path}.memberId`, zh, en)
+  })
+}
+
+/** @throws DomainError TOO_FAR_AHEAD */
+export function refuseAhead(month: string, when: When, path: string): void {
+  const last = lastMonthAhead(when)
+  if (month <= last) return
+  const { zh, en } = monthsInWords(last)
+  throw wrong('TOO_FAR_AHEAD', path, `现在最远只能办到${zh}。`, `Today nothing is done beyond ${en}.`)
+}
+
+export const secretOf = (secrets: Secrets, { sealed }: Stored): Secret => JSON.parse(secrets.open(sealed ?? Buffer.alloc(0))) as Secret
+
+/** With the base: for the member and the fee clerk alone. */
+export async function present(ctx: Context, secrets: Secrets, account: Account): Promise<z.output<typeof DuesAccount>> {
+  const { memberId, name, written, assessed, stays, months } = account
+  // A month belongs to the branch in which it began.
+  const homeIn = (month: string) => stays.find(({ to }) => to === null || to > `${month}-01`)?.name ?? ''
+  return {
+    memberId,
+    name,
+    assessments: assessed.toReversed().map((each) => {
+      const { from, monthly, byName, on } = each
+      return { from, monthly, byName, on, ...secretOf(secrets, each) }
+    }),
+    reliefs: reliefsIn(written),
+    months: months.map((each) => ({ ...each, home: homeIn(each.month) })),
+    paidUntil: account.paidUntil,
+    entries: await listEntries(ctx, sql`e.member_id = ${memberId}`, 200),
+  }
+}

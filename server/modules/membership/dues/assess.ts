@@ -1,0 +1,122 @@
+/** 核定: once a year, and in between with a reason. */
+import type { z } from 'zod'
+import type { DuesBook, putAssessments } from '#contract/membership/dues'
+import type { BodyOf } from '#contract/operation'
+import { findGoLiveDay } from '#modules/directory/organisations'
+import { accountsOf, type Context, DomainError, hashOf, idOf, insert, type Node, notify, type Secrets, sql, wrong } from '#platform'
+import { declaredAmiss, duesCategories, fixedDues, monthlyDues, monthsInWords, type When } from '#rules'
+import { type Account, refuseAhead, type Secret, secretOf, takeAccounts, thisMonth, whenAt } from './accounts.ts'
+
+type Asked = BodyOf<typeof putAssessments>
+type Proposed = z.output<typeof DuesBook>['people'][number]['proposed']
+
+const januaryOf = (month: string) => `${month.slice(0, 4)}-01`
+
+/** Was the year of this month assessed already? */
+export const isAssessed = ({ assessed }: Account, month: string): boolean => assessed.some(({ from }) => from >= januaryOf(month))
+
+/** Not before the month of the admission meeting, nor before last year: an earlier month is a slip of the pen. */
+const earliestOf = ({ joinedOn }: Account, { on }: When) =>
+  [joinedOn.slice(0, 7), `${Number(on.slice(0, 4)) - 1}-01`].toSorted().at(-1) ?? ''
+
+/** For each who is not assessed this year: last year's, or in a village what a farmer pays there. A new member pays from the admission meeting. */
+export async function proposalsFor(ctx: Context, secrets: Secrets, branch: Node, accounts: readonly Account[]): Promise<Proposed[]> {
+  const [now, when] = [thisMonth(ctx), whenAt(ctx, branch)]
+  const { isRural } = await ctx.get(sql<{ isRural: boolean }>`
+    select sector = 'RURAL' as is_rural from organisations.organisation where id = ${branch.id}`)
+  const goLiveMonth = (await findGoLiveDay(ctx))?.slice(0, 7) ?? ''
+  const latest = accounts.map(({ assessed }) => assessed.slice(-1).map((each) => secretOf(secrets, each))[0])
+  const usual = latest.find((each) => each?.category === 'FARMER')?.fen ?? fixedDues(when).least
+  return accounts.map((account, n) => {
+    const last = latest[n]
+    if (isAssessed(account, now)) return null
+    if (last !== undefined) return { category: last.category, fen: last.fen, from: januaryOf(now) }
+    const earliest = earliestOf(account, when)
+    // Dues of the months before go-live were collected on paper.
+    const from = account.probationary && goLiveMonth < now ? (earliest > goLiveMonth ? earliest : goLiveMonth) : now
+    return isRural ? { category: 'FARMER', fen: usual, from } : { category: null, fen: null, from }
+  })
+}
+
+function refuseAmiss(item: Asked['items'][number] & { account: Account; path: string }, { reason, anew }: Asked, when: When): void {
+  const { account, path, from } = item
+  const { name } = account
+  const amiss = declaredAmiss(item, when)
+  if (amiss !== undefined) throw wrong('INVALID', `${path}.fen`, `${name}：${amiss.zh}`, `${name}: ${amiss.en}`)
+  refuseAhead(from, when, `${path}.from`)
+  if (from < earliestOf(account, when)) {
+    const { zh, en } = monthsInWords(earliestOf(account, when))
+    throw wrong(
+      'DATES_DISAGREE',
+      `${path}.from`,
+      `${name}最早从${zh}算起：党费从支部大会通过入党的那个月交起，这里最早记到去年1月。`,
+      `${name} pays from ${en} at the earliest: from the month of the admission meeting, and here from January of last year.`,
+    )
+  }
+  if (reason === undefined && (anew === true || isAssessed(account, from)))
+    throw wrong(
+      'REASON_NEEDED',
+      'body.reason',
+      `${name}这一年的党费已经核定，年内一般不变。要改请写明原因，如“3月起调资”。`,
+      `The dues of ${name} are set for that year. To change them say why, such as “a rise from March”.`,
+    )
+  if (anew === true && account.months.some(({ paid }) => paid !== 0))
+    throw wrong(
+      'DATES_DISAGREE',
+      'body.anew',
+      `${name}在这里已经交过党费，不能再改从哪个月记起。`,
+      `${name} has paid here already, so the first month stays as it is.`,
+    )
+}
+
+/** All or none. The same again changes nothing. @throws DomainError NOT_ON_ROSTER, REASON_NEEDED, DATES_DISAGREE, TOO_FAR_AHEAD, ID_TAKEN */
+export async function assess(ctx: Context, secrets: Secrets, branch: Node, batchId: string, asked: Asked): Promise<void> {
+  const when = whenAt(ctx, branch)
+  const rows = (await takeAccounts(ctx, branch, asked.items)).flatMap((item) => {
+    const { account, memberId, category, from } = item
+    const id = idOf(hashOf([branch.id, batchId, memberId]))
+    const fen = duesCategories[category].base === undefined && category !== 'FARMER' ? null : item.fen
+    const { monthly, percent, sentence } = monthlyDues({ category, fen }, { ...when, on: `${from}-01` })
+    const before = account.written.find((each) => each.id === id)
+    if (before !== undefined) {
+      const said = secretOf(secrets, before)
+      if (before.from === from && said.category === category && said.fen === fen) return []
+      throw new DomainError('ID_TAKEN')
+    }
+    refuseAmiss(item, asked, when)
+    const secret: Secret = { category, fen, percent, sentence, reason: asked.reason ?? '' }
+    const sealed = secrets.seal(JSON.stringify(secret))
+    const place = account.written.length + 1
+    return { county: branch.county, id, memberId, place, fromMonth: from, anew: asked.anew === true, monthly, sealed }
+  })
+  await ctx.query(
+    insert(
+      'dues.assessment',
+      rows.map((row) => ({ ...row, byName: ctx.account.name, onDay: when.on })),
+    ),
+  )
+  for (const { id, memberId } of rows) ctx.happened('dues.assessment.set', branch, id, { person: memberId })
+  const accounts = await accountsOf(
+    ctx,
+    rows.map(({ memberId }) => memberId),
+  )
+  await notify(
+    ctx,
+    rows.flatMap(({ id, memberId, fromMonth }) => {
+      const [accountId, since] = [accounts.get(memberId), monthsInWords(fromMonth)]
+      if (accountId === undefined) return []
+      return {
+        accountId,
+        kind: 'dues.assessed',
+        title: { zh: `您${since.zh}起的党费核定了`, en: `Your dues from ${since.en} are set` },
+        body: {
+          zh: `请看看基数和算法，不对的告诉${ctx.account.name}。`,
+          en: `Look at the base and the sum; if they are wrong, tell ${ctx.account.name}.`,
+        },
+        because: { zh: '是您本人的党费。', en: 'They are your own dues.' },
+        href: '/dues',
+        once: `dues.assessed:${id}`,
+      }
+    }),
+  )
+}

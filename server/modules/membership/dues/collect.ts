@@ -1,0 +1,140 @@
+/** 收缴: the clerk ticks names. The home branch takes every month that is open, also those from before a transfer. */
+import type { putCollection } from '#contract/membership/dues'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { accountsOf, type Context, DomainError, hashOf, idOf, type Node, notify, type Sentence, sql, wrong } from '#platform'
+import { addMonths, count, inYuan, monthsInWords, toPay, type When } from '#rules'
+import { type Account, accountsAt, refuseAhead, takeAccounts, whenAt } from './accounts.ts'
+import { listEntries, type NewEntry, recordEntries } from './entries.ts'
+import { holdLiving } from './projections.ts'
+
+type Asked = BodyOf<typeof putCollection>
+
+/** Who brought the money, in words. Source: FEE-OWN. @throws DomainError ADVANCED, NOT_ON_ROSTER */
+async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked): Promise<string> {
+  if (through === undefined) return ''
+  const advanced = (zh: string, en: string) => wrong('ADVANCED', 'body.through', zh, en)
+  if (items.length > 1)
+    throw advanced(
+      '代交要一人一笔地记：不得替一批党员垫交、扣缴。',
+      'Write it for one member at a time: nobody advances or deducts the dues of many.',
+    )
+  const { relative, memberId } = through
+  if (relative !== undefined && memberId === undefined) return `亲属${relative}`
+  const [other] = memberId === undefined || relative !== undefined ? [] : await accountsAt(ctx, branch, [memberId])
+  if (other === undefined || other.memberId === items[0]?.memberId)
+    throw wrong(
+      'NOT_ON_ROSTER',
+      'body.through',
+      '请写亲属的姓名，或选本支部的另一名党员。',
+      'Name a relative, or choose another member of the branch.',
+    )
+  if (other.memberId === ctx.account.subjectId)
+    throw advanced('收党费的人不能同时是代交的人：不得垫交。', 'Whoever collects does not also bring the money: dues are never advanced.')
+  return `党员${other.name}`
+}
+
+/** @throws DomainError DATES_DISAGREE, INVALID */
+async function refuseOccasion(ctx: Context, branch: Node, { on, gatheringId }: Asked, today: When): Promise<void> {
+  const most = count('FEE-TIMES', 'monthsBack', today)
+  if (on !== undefined && (on > today.on || on < addMonths(today.on, -most)))
+    throw wrong('DATES_DISAGREE', 'body.on', `请填今天或最近${most}个月里的一天。`, `Enter today, or a day of the last ${most} months.`)
+  if (gatheringId === undefined) return
+  const found = await ctx.find(sql`
+    select from meetings.gathering where county = ${branch.county} and id = ${gatheringId} and ${ctx.scope.covers(sql`path`)}`)
+  if (found === undefined) throw wrong('INVALID', 'body.gatheringId', '本支部没有这次活动。', 'This branch has no such gathering.')
+}
+
+/** Why what the clerk saw does not hold any more. */
+async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until: string, open: number | null): Promise<Sentence> {
+  if (assessed.length === 0)
+    return { zh: `${name}的党费还没有核定，没有记。`, en: `The dues of ${name} are not set yet; nothing was written.` }
+  if (open !== null)
+    return {
+      zh: `${name}现在应交${inYuan(open)}元，和刚才看到的不同，没有记。请核对后再收。`,
+      en: `${name} has ${inYuan(open)} yuan to pay by now, not what was shown; nothing was written. Check and collect again.`,
+    }
+  const [last] = await listEntries(ctx, sql`e.member_id = ${memberId} and e.kind = 'DUES'`, 1)
+  const [month, by] = [monthsInWords(until), last?.way === 'ONLINE' ? undefined : last?.byName]
+  return {
+    zh: `${name}到${month.zh}的党费已经交清${by === undefined ? '' : `（${by}收）`}，没有再记。多收的请退还本人。`,
+    en: `${name} has nothing open up to ${month.en}${by === undefined ? '' : ` (taken by ${by})`}; nothing more was written. Give back what was taken twice.`,
+  }
+}
+
+/**
+ * The same again changes nothing; whoever has paid meanwhile is passed over, and the others are written.
+ * @throws DomainError NOT_ON_ROSTER, PAID_LATE, TOO_FAR_AHEAD, ADVANCED, DATES_DISAGREE, ID_TAKEN
+ */
+export async function collect(ctx: Context, branch: Node, batchId: string, asked: Asked): Promise<ReturnsOf<typeof putCollection>> {
+  await holdLiving(ctx, branch)
+  const today = whenAt(ctx, branch)
+  await refuseOccasion(ctx, branch, asked, today)
+  const { way, gatheringId, reason, on: onDay = today.on } = asked
+  const through = await broughtBy(ctx, branch, asked)
+  const items = await takeAccounts(ctx, branch, asked.items)
+  const idFor = (memberId: string) => idOf(hashOf([branch.id, batchId, memberId]))
+  const before = await ctx.query(sql<{ id: string; contentHash: Buffer }>`
+    select id, content_hash from dues.entry where id = any(${items.map(({ memberId }) => idFor(memberId))}::uuid[])`)
+  const answer: ReturnsOf<typeof putCollection> = { booked: [], passedOver: [] }
+  const entries: NewEntry[] = []
+  for (const { account, path, memberId, until, fen } of items) {
+    const [id, contentHash] = [idFor(memberId), hashOf([until, fen, way, through])]
+    const sent = before.find((each) => each.id === id)
+    if (sent?.contentHash.equals(contentHash) === false) throw new DomainError('ID_TAKEN')
+    refuseAhead(until, today, `${path}.until`)
+    const open = toPay(account.months, until, { ...today, on: onDay })
+    if (sent === undefined && (open.parts.length === 0 || open.fen !== fen)) {
+      answer.passedOver.push({ memberId, why: await whyNot(ctx, account, until, open.parts.length === 0 ? null : open.fen) })
+      continue
+    }
+    answer.booked.push({ memberId, entryId: id, fen })
+    if (sent !== undefined) continue
+    const { name } = account
+    if (open.late !== null && reason === undefined)
+      throw wrong(
+        'PAID_LATE',
+        'body.reason',
+        `${name}：${open.late.zh}。支部同意补交的，请写明原因。`,
+        `${name}: ${open.late.en}. If the branch agrees to take them, say why.`,
+      )
+    const note = open.late === null ? '' : (reason ?? '')
+    entries.push({ id, kind: 'DUES', fen, memberId, name, months: open.parts, way, through, gatheringId, onDay, note, contentHash })
+  }
+  await recordEntries(ctx, branch, entries)
+  await tellPayers(ctx, entries)
+  return answer
+}
+
+/** Each hears of what was written in their name, so that neither an advance nor a reversal goes unseen. No amount: notices are seen on locked screens. */
+export async function tellPayers(ctx: Context, entries: readonly NewEntry[]): Promise<void> {
+  const accounts = await accountsOf(
+    ctx,
+    entries.flatMap(({ memberId }) => memberId ?? []),
+  )
+  const by = ctx.account.name
+  await notify(
+    ctx,
+    entries.flatMap(({ id, memberId, reverses, note = '', through = '' }) => {
+      const accountId = accounts.get(memberId ?? '')
+      if (accountId === undefined || accountId === ctx.account.id) return []
+      const words =
+        typeof reverses === 'string'
+          ? {
+              title: { zh: '您的一笔党费记录冲销了', en: 'An entry of your dues was reversed' },
+              body: {
+                zh: `${by}写的原因：${note}。确实交过的，请告诉支部书记。`,
+                en: `${by} says why: ${note}. If you did pay, tell the secretary.`,
+              },
+            }
+          : {
+              title: { zh: '您的党费收到了，可以看收据', en: 'Your dues were received; the receipt is there' },
+              body: {
+                zh: `${by}收${through && `，${through}代交`}。不是您本人交的或托人交的，请告诉支部书记。`,
+                en: `Taken by ${by}${through && `, brought by ${through}`}. If you neither paid nor asked somebody to, tell the secretary.`,
+              },
+            }
+      const because = { zh: '是您本人的党费。', en: 'They are your own dues.' }
+      return { accountId, kind: 'dues.entry', ...words, because, href: '/dues', once: `dues.entry:${id}` }
+    }),
+  )
+}

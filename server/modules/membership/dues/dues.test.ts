@@ -1,0 +1,464 @@
+/** The dues of two branches and their committee, on 10 June 2026 and in the January after it. */
+import { randomUUID } from 'node:crypto'
+import exceljs from 'exceljs'
+import pg from 'pg'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as cases from '#contract/core/cases'
+import { getMyCasePaper } from '#contract/core/caseDocuments'
+import * as contract from '#contract/membership/dues'
+import { transferMember } from '#contract/directory/members'
+import type { BodyIn } from '#contract/operation'
+import { putChange } from '#contract/directory/organisations'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { changeStanding } from '#modules/directory/members'
+import { type Node, setClock, sql } from '#platform'
+import { fenOf, inYuan } from '#rules'
+import { monthlyVectors, payingOn, payingVectors, voluntaryVectors } from '#rules/vectors'
+import { agreed } from '../../../test/approvals.ts'
+import { assess, assessAsProposed, bookOf, collect, nameClerks, relieve, remit, ticked, writeEntry } from '../../../test/dues.ts'
+import { registerMembers } from '../../../test/membership.ts'
+import { readPdf } from '../../../test/pdf.ts'
+import { type Planted, smallTree } from '../../../test/tree.ts'
+import { signForTest } from './providers.ts'
+
+const below = (name: string, kind: Planted['kind'] = 'BRANCH'): Planted => ({ name, kind, above: '甲镇党委', county: '532530' })
+const elsewhere = '丙村党支部'
+const names = Array.from({ length: 14 }, (_, n) => `第${n}党支部`)
+const secondTown: Planted[] = [
+  { ...below('丁镇党委', 'GRASSROOTS_COMMITTEE'), above: '甲县委' },
+  { ...below('丁村党总支', 'GENERAL_BRANCH'), above: '丁镇党委' },
+  { ...below('丁村党支部'), above: '丁村党总支' },
+]
+let home: OpenTestHouse
+let town: Node
+let admin: Person
+
+beforeAll(async () => {
+  setClock(new Date(`${payingOn}T09:00:00+08:00`))
+  home = await openTestHouse([...smallTree, ...names.map((name) => below(name)), below('临时党支部', 'TEMP_BRANCH'), ...secondTown], {
+    demo: true,
+  })
+  town = home.node('甲镇党委')
+  admin = await home.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
+})
+afterAll(() => home.close())
+
+/** A branch of its own for a test: its recorder keeps the book, and its first member has a phone. */
+async function newBranch(count: number, more: Parameters<typeof registerMembers>[3] = {}, name = names.pop() ?? '') {
+  const branch = home.node(name)
+  const secretary = await home.signIn('BRANCH_SECRETARY', branch, { name: '李阿普' })
+  const clerk = await home.signIn('RECORDER', branch, { name: '白云芬' })
+  const ids = await registerMembers(secretary, branch, count, more)
+  const [one = '', two = ''] = ids
+  const member = await home.signIn('MEMBER', branch, { name: '张建国', memberId: one })
+  await nameClerks(clerk, branch)
+  const at = { organisationId: branch.id }
+  const batch = () => ({ ...at, batchId: randomUUID() })
+  const refused = async (body: BodyIn<typeof contract.putEntry>) =>
+    (await clerk.refusal(contract.putEntry, { params: { ...at, entryId: randomUUID() }, body })).code
+  return { branch, secretary, clerk, ids, one, two, member, at, batch, refused }
+}
+
+const textOf = (file: unknown) => readPdf(file as Buffer).text
+const own = async (member: Person) => (await member.call(contract.getMyDues)).account ?? expect.unreachable()
+const tasks = async (who: Person) =>
+  (await who.call(listMyTasks)).items.flatMap(({ kind }) => (kind.startsWith('dues.') ? kind.slice(5) : []))
+const told = async ({ accountId }: Person) =>
+  (
+    await home.inside((ctx) =>
+      ctx.query(sql<{ zh: string }>`select title->>'zh' as zh from platform.notification where account_id = ${accountId}`),
+    )
+  ).map(({ zh }) => zh)
+async function reorganise({ id }: Node, change: BodyIn<typeof putChange>['change']) {
+  const [department, other] = [
+    await home.signIn('ORG_DEPARTMENT', '甲县委'),
+    await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '王五' }),
+  ]
+  const params = { organisationId: id, changeId: randomUUID() }
+  const body = { documentNo: `甲组${id.slice(-4)}号`, decidedOn: payingOn, effectiveOn: payingOn, change }
+  return agreed(other, () => department.call(putChange, { params, body }))
+}
+const fen = (yuan: string) => fenOf(yuan) ?? null
+
+describe('what was worked out by hand stands on the receipt', () => {
+  test('the dues of a month, and contributions', async () => {
+    const { branch, clerk, ids, one, at, batch } = await newBranch(monthlyVectors.length)
+    const items = monthlyVectors.map(([category, declared], n) => ({
+      memberId: ids[n] ?? '',
+      category,
+      fen: fen(declared),
+      from: '2026-06',
+    }))
+    await clerk.call(contract.putAssessments, { params: batch(), body: { items } })
+    const booked = await collect(clerk, branch, ids)
+    const receipt = async (entryId = '') => textOf(await clerk.call(contract.getReceipt, { params: { ...at, entryId } }))
+    for (const [n, [, , monthly, capitals]] of monthlyVectors.entries())
+      expect(await receipt(booked.find(({ memberId }) => memberId === ids[n])?.entryId)).toContain(`人民币${capitals}（${monthly}元）`)
+    for (const [given, toCentre, capitals] of voluntaryVectors) {
+      const text = await receipt((await writeEntry(clerk, branch, { kind: 'VOLUNTARY', memberId: one, fen: fen(given) ?? 0 })).id)
+      expect([text.includes(`人民币${capitals}`), text.includes('其中上缴中央')], given).toEqual([true, toCentre])
+    }
+  })
+
+  test('several months, late, and a base that is told later', async () => {
+    const { branch, secretary, clerk, at, batch } = await newBranch(1)
+    for (const [name, { steps, until, joinedOn, is }] of payingVectors) {
+      const [memberId = ''] = await registerMembers(
+        secretary,
+        branch,
+        1,
+        joinedOn ? { joinedOn, stage: 'PROBATIONARY', fullMemberOn: null } : {},
+      )
+      for (const [month, wage] of steps) {
+        if (wage === undefined) await collect(clerk, branch, [memberId], { until: month, reason: '支部同意' })
+        else await assess(clerk, branch, memberId, { from: month, fen: fen(wage), reason: '调资' })
+      }
+      const { paidUntil: before } = await clerk.call(contract.getAccount, { params: { ...at, memberId } })
+      const body = { items: await ticked(clerk, branch, [memberId], until) }
+      const isLate = ((await clerk.ask(contract.putCollection, { params: batch(), body })).body as { code?: string }).code === 'PAID_LATE'
+      if (isLate) await collect(clerk, branch, [memberId], { until, reason: '住院' })
+      const { entries, paidUntil: after } = await clerk.call(contract.getAccount, { params: { ...at, memberId } })
+      expect([before, inYuan(entries[0]?.fen ?? -1), isLate], name).toEqual(is)
+      expect(after, name).toBe(until)
+      expect(textOf(await clerk.call(contract.getReceipt, { params: { ...at, entryId: entries[0]?.id ?? '' } })), name).toContain(
+        `（${is[1]}元）`,
+      )
+    }
+  })
+})
+
+test('a year is set once and changed with a reason; a new member pays from the month of the meeting', async () => {
+  const { branch, clerk, one, two, member, batch } = await newBranch(2, {
+    stage: 'PROBATIONARY',
+    joinedOn: '2026-03-31',
+    fullMemberOn: null,
+  })
+  expect(await tasks(clerk)).toEqual(['assess'])
+  const item = { memberId: one, category: 'SALARY' as const, fen: 300_001, from: '2026-03' }
+  const refused = async (more: object, body: object = {}) => {
+    const { code, fields } = await clerk.refusal(contract.putAssessments, {
+      params: batch(),
+      body: { items: [{ ...item, ...more }], ...body },
+    })
+    return `${code} ${fields[0]?.path}`
+  }
+  expect(await refused({ from: '2026-02' })).toBe('DATES_DISAGREE body.items.0.from')
+  expect(await refused({ from: '2026-09' })).toBe('TOO_FAR_AHEAD body.items.0.from')
+  expect(await refused({ category: 'FARMER', fen: 101 })).toBe('INVALID body.items.0.fen')
+  expect(await refused({ fen: 0 })).toBe('INVALID body.items.0.fen')
+  const asked = { params: batch(), body: { items: [item] } }
+  await Promise.all([clerk.call(contract.putAssessments, asked), clerk.call(contract.putAssessments, asked)])
+  expect(await refused({ fen: 400_000 })).toBe('REASON_NEEDED body.reason')
+  expect((await own(member)).assessments.map(({ sentence }) => sentence.zh)).toEqual([
+    '税后月工资3000.01元，超过3000元、不超过5000元，全额按1%计算：3000.01 × 1% ≈ 30.00元（四舍五入）。《关于中国共产党党费收缴、使用和管理的规定》第二条',
+  ])
+  expect(await assessAsProposed(clerk, branch)).toBe(1)
+  expect(await ticked(clerk, branch, [two])).toMatchObject([{ fen: 4 * 20 }])
+  expect([await tasks(clerk), await tasks(member)]).toEqual([['collect'], ['pay']])
+  // March to May were paid on paper.
+  const anew = { anew: true as const, reason: '此前交在纸上' }
+  await clerk.call(contract.putAssessments, { params: batch(), body: { items: [{ ...item, from: '2026-06' }], ...anew } })
+  expect(await collect(clerk, branch, [one])).toMatchObject([{ fen: 3000 }])
+  expect(await refused({ from: '2026-07' }, anew)).toBe('DATES_DISAGREE body.anew')
+  expect(await tasks(member)).toEqual([])
+})
+
+test('base and amount are seen by the member and the clerk, and by nobody else', async () => {
+  const { branch, secretary, clerk, one, two, member, at, batch } = await newBranch(2)
+  await assess(clerk, branch, one, { fen: 432_150 })
+  const entryId = (await collect(clerk, branch, [one]))[0]?.entryId ?? ''
+  const fellow = await home.signIn('MEMBER', branch, { name: '李建国', memberId: two })
+  const seen = [await bookOf(secretary, branch), await bookOf(admin, town), await fellow.call(contract.getMyDues), await told(member)]
+  expect(JSON.stringify(seen).replaceAll(/[\da-f-]{36}/g, '')).not.toMatch(/432|43\.2/)
+  expect((await bookOf(secretary, branch)).people).toContainEqual(expect.objectContaining({ memberId: one, paidUntil: '2026-06' }))
+  const refusals = (who: Person) =>
+    Promise.all([
+      who.refusal(contract.getAccount, { params: { ...at, memberId: one } }),
+      who.refusal(contract.getReceipt, { params: { ...at, entryId } }),
+      who.refusal(contract.getLedger, { params: { ...at, year: '2026' } }),
+      who.refusal(contract.putCollection, { params: batch(), body: { items: [{ memberId: one, until: '2026-07', fen: 1 }] } }),
+    ]).then((all) => [...new Set(all.map(({ code }) => code))])
+  expect([await refusals(secretary), await refusals(admin), await refusals(fellow)]).toEqual([
+    ['NOT_THE_CLERK'],
+    ['NOT_ALLOWED'],
+    ['NOT_ALLOWED'],
+  ])
+  expect((await fellow.refusal(contract.getMyReceipt, { params: { entryId } })).code).toBe('NOT_FOUND')
+  expect((await admin.refusal(contract.getReceipt, { params: { organisationId: town.id, entryId } })).code).toBe('NOT_FOUND')
+  expect(textOf(await member.call(contract.getMyReceipt, { params: { entryId } }))).not.toContain('4321')
+  const { dump } = await home.inside((ctx) =>
+    ctx.get(sql<{ dump: string }>`select encode(sealed, 'escape') as dump from dues.assessment where member_id = ${one}`),
+  )
+  expect(dump).not.toMatch(/4321|SALARY/)
+  // A recorder does not take the book from its clerk; the secretary does, and the members hear of it.
+  const second = await home.signIn('RECORDER', branch, { name: '王二' })
+  expect((await second.refusal(contract.putClerks, { params: at, body: { day: 5, clerks: [second.accountId] } })).code).toBe(
+    'NOT_THE_CLERK',
+  )
+  await nameClerks(secretary, branch)
+  expect(await told(member)).toContain('党费每月5日交给李阿普')
+  expect(await refusals(clerk)).toEqual(['NOT_THE_CLERK'])
+})
+
+test('the same payment twice is one, also from two clerks at once; a mistake is reversed, never changed', async () => {
+  const { branch, secretary, clerk, ids, one, two, member, at, batch, refused } = await newBranch(3)
+  await nameClerks(secretary, branch, [secretary, clerk])
+  await assessAsProposed(clerk, branch)
+  const asked = { params: batch(), body: { items: await ticked(clerk, branch, [one]) } }
+  const [first, again] = await Promise.all([clerk.call(contract.putCollection, asked), clerk.call(contract.putCollection, asked)])
+  expect([again, first.booked.length]).toEqual([first, 1])
+  const other = { ...asked, body: { items: [{ memberId: one, until: '2026-07', fen: 20 }] } }
+  expect((await clerk.refusal(contract.putCollection, other)).code).toBe('ID_TAKEN')
+  const body = { items: await ticked(clerk, branch, ids, '2026-07') }
+  const both = await Promise.all(
+    [clerk, secretary, clerk, secretary].map((who) => who.call(contract.putCollection, { params: batch(), body })),
+  )
+  expect([both.flatMap(({ booked }) => booked).length, both.flatMap(({ passedOver }) => passedOver).length]).toEqual([3, 9])
+  expect((await bookOf(clerk, branch)).money?.toRemit).toBe(3 * 2 * 20)
+
+  const entryId = first.booked[0]?.entryId ?? ''
+  const { id: reversalId } = await writeEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '勾错了人' })
+  for (const id of [entryId, reversalId]) expect(await refused({ kind: 'REVERSAL', entryId: id, note: '再冲' })).toBe('WRONG_STATE')
+  expect(await own(member)).toMatchObject({ paidUntil: null, months: [{ paid: 0 }, { paid: 20 }, { paid: 0 }] })
+  expect(await told(member)).toContain('您的一笔党费记录冲销了')
+  expect(textOf(await clerk.call(contract.getReceipt, { params: { ...at, entryId } }))).toContain('已冲销，作废')
+  const client = new pg.Client({ connectionString: home.url, options: `-c role=yigongli_app -c app.scope=${branch.path}` })
+  await client.connect()
+  const touched = []
+  for (const what of ['select from dues.entry', 'update dues.entry set fen = 1', 'delete from dues.entry', 'delete from dues.assessment'])
+    touched.push((await client.query(what)).rowCount)
+  await client.end()
+  expect(touched).toEqual([5, 0, 0, 0])
+
+  // Brought by another: their own money, for one member at a time.
+  const items = await ticked(clerk, branch, [one, two], '2026-08')
+  const through = { relative: '张小妹', ownMoney: true as const }
+  const brought = async (more: object) => (await clerk.refusal(contract.putCollection, { params: batch(), body: { items, ...more } })).code
+  expect([
+    await brought({ through }),
+    await brought({ through: { ...through, ownMoney: false } }),
+    await brought({ way: 'DEDUCTED' }),
+  ]).toEqual(['ADVANCED', 'INVALID', 'INVALID'])
+  expect([await brought({ on: '2026-06-11' }), await brought({ gatheringId: randomUUID() })]).toEqual(['DATES_DISAGREE', 'INVALID'])
+  await collect(clerk, branch, [one], { through: { memberId: two, ownMoney: true } })
+  expect((await own(member)).entries[0]?.through).toBe('党员李建国')
+})
+
+test('online: only what the provider has signed is written, once; paid twice it is set off', async () => {
+  const { branch, clerk, one, member, refused } = await newBranch(1)
+  await assess(clerk, branch, one, { fen: 300_000 })
+  const orderId = randomUUID()
+  const order = (amount: number) => ({ params: { orderId }, body: { provider: 'test', until: '2026-06', fen: amount } })
+  expect((await member.refusal(contract.putMyOrder, order(1))).code).toBe('NOT_THE_AMOUNT')
+  await member.call(contract.putMyOrder, order(1500))
+  const params = { code: 'test' }
+  const sign = (more: object) => signForTest(home.house.services, { orderId, fen: 1500, reference: orderId.slice(-12), ...more })
+  const refusal = async (body: ReturnType<typeof sign>) => (await home.stranger.refusal(contract.tellPaid, { params, body })).code
+  expect(await refusal({ ...sign({}), signature: sign({ fen: 1 }).signature })).toBe('NOT_SIGNED')
+  expect(await refusal(sign({ fen: 1 }))).toBe('NOT_THE_AMOUNT')
+  expect((await clerk.refusal(contract.payForTest, { params: { orderId } })).code).toBe('NOT_FOUND')
+  // Before the notice arrives the clerk takes cash for the same month.
+  await collect(clerk, branch, [one])
+  await Promise.all([1, 2, 3].map(() => home.stranger.call(contract.tellPaid, { params, body: sign({}) })))
+  await member.call(contract.payForTest, { params: { orderId } })
+  expect(await refusal(sign({ reference: 'another' }))).toBe('ID_TAKEN')
+  expect((await own(member)).entries.map(({ way }) => way)).toEqual(['ONLINE', 'CASH'])
+  expect(await ticked(clerk, branch, [one], '2026-08')).toMatchObject([{ fen: 1500 }])
+  expect(await refused({ kind: 'REVERSAL', entryId: orderId, note: '退' })).toBe('WRONG_STATE')
+  // Outside the demo there is no such provider.
+  home.house.services.demo = false
+  expect([await refusal(sign({})), (await member.call(contract.getMyDues)).providers]).toEqual(['NOT_FOUND', []])
+  home.house.services.demo = true
+})
+
+test('relief is approved by the committee, and by nobody in their own case', async () => {
+  const { branch, secretary, clerk, one, two, member, at } = await newBranch(2)
+  await assess(clerk, branch, one, { fen: 300_000, from: '2026-04' })
+  await collect(clerk, branch, [one], { until: '2026-04' })
+  const params = await relieve({ member, secretary, admin }, { branch, committee: town }, 3, 100)
+  expect((await own(member)).months.map(({ due }) => due)).toEqual([1500, 100, 100, 100, 1500])
+  expect(textOf(await member.call(getMyCasePaper, { params }))).toMatch(
+    /党费减免批复.*张建国同志.*2026年5月1日.*7月31日.*少交党费，共3个月.*1\.00元.*甲镇党委（盖章）/,
+  )
+  const head = await home.signIn('BRANCH_SECRETARY', branch, { name: '李建国', memberId: two })
+  const caseId = randomUUID()
+  const answers = { member: { memberId: two, name: '李建国' }, hardship: '困难', relief: 'EXEMPT', months: 2 }
+  await clerk.call(cases.openCase, { params: { ...at, caseId }, body: { procedure: 'dues-relief', version: 1, answers } })
+  const body = { step: 'support', seen: 1, answers: { consideredOn: payingOn } }
+  expect((await head.refusal(cases.takeStep, { params: { ...at, caseId, entryId: randomUUID() }, body })).code).toBe('SAME_PERSON')
+})
+
+test('a temporary branch collects nothing', async () => {
+  const secretary = await home.signIn('BRANCH_SECRETARY', '临时党支部')
+  const asked = { params: { organisationId: home.node('临时党支部').id }, body: { day: 5, clerks: [secretary.accountId] } }
+  expect((await secretary.refusal(contract.putClerks, asked)).code).toBe('KIND_NOT_APPLICABLE')
+})
+
+test('open months go along to another county, and months without a membership are not asked', async () => {
+  const [from, to] = [await newBranch(2), await newBranch(1, {}, elsewhere)]
+  await assess(from.clerk, from.branch, from.one, { fen: 300_000, from: '2026-03' })
+  await collect(from.clerk, from.branch, [from.one], { until: '2026-04' })
+  const province = await home.signIn('COMMITTEE_ADMIN', '省委')
+  await province.call(transferMember, {
+    params: { organisationId: home.node('省委').id, memberId: from.one },
+    body: { branchId: to.branch.id, since: payingOn },
+  })
+  const body = { items: [{ memberId: from.one, until: '2026-06', fen: 3000 }] }
+  expect((await from.clerk.refusal(contract.putCollection, { params: from.batch(), body })).code).toBe('NOT_ON_ROSTER')
+  expect(await collect(to.clerk, to.branch, [from.one], { until: '2026-07' })).toMatchObject([{ fen: 4500 }])
+  const { months } = await to.clerk.call(contract.getAccount, { params: { ...to.at, memberId: from.one } })
+  expect(months.map(({ home: name }) => name === from.branch.name)).toEqual([true, true, true, true, false, false])
+  expect([(await bookOf(from.clerk, from.branch)).money?.toRemit, (await bookOf(to.clerk, to.branch)).money?.toRemit]).toEqual([3000, 4500])
+
+  await assess(from.clerk, from.branch, from.two, { fen: 300_000 })
+  const away = await home.signIn('MEMBER', from.branch, { name: '李建国', memberId: from.two })
+  await home.inside((ctx) =>
+    changeStanding(ctx, home.house.services, town.county, from.two, { kind: 'SUSPENDED', on: payingOn, paper: '决定' }),
+  )
+  expect((await own(await away.elsewhere(home.house))).months.map(({ month }) => month)).toEqual(['2026-06'])
+})
+
+test('a branch that is merged hands over its book and its open months; with money in it, it is not dissolved', async () => {
+  const [from, into] = [await newBranch(1), await newBranch(1)]
+  await assess(from.clerk, from.branch, from.one, { fen: 300_000, from: '2026-04' })
+  await collect(from.clerk, from.branch, [from.one], { until: '2026-04' })
+  const { id: remittanceId } = await writeEntry(from.clerk, from.branch, { kind: 'REMITTED', fen: 1500 })
+  await collect(from.clerk, from.branch, [from.one], { until: '2026-05' })
+  const decide = (change: BodyIn<typeof putChange>['change']) => reorganise(from.branch, change)
+  await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
+  // An opening balance that is invented, used and taken back empties the book, and nothing was remitted.
+  const { id: entryId } = await writeEntry(from.clerk, from.branch, { kind: 'CARRIED', fen: 1500, note: '编的' })
+  await writeEntry(from.clerk, from.branch, { kind: 'USED', use: 'TRAINING', fen: 1500, note: '用了' })
+  await writeEntry(from.clerk, from.branch, { kind: 'REVERSAL', entryId, note: '记错' })
+  await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
+  // A temporary branch has no book that could take it.
+  await expect(decide({ kind: 'MERGE', into: home.node('临时党支部').id })).rejects.toThrow('临时党支部')
+  await decide({ kind: 'MERGE', into: into.branch.id })
+  await home.catchUp()
+  await writeEntry(admin, town, { kind: 'RECEIVED', remittanceId, fen: 1400, note: '少一元' })
+  expect(await collect(into.clerk, into.branch, [from.one])).toMatchObject([{ fen: 1500 }])
+  expect(await remit(into.clerk, into.branch, admin, town)).toBe(100 + 1500 + 1500)
+})
+
+test('nothing is dissolved while a sum is unchecked, and what a provider tells afterwards is written in a book that is kept', async () => {
+  const [gone, next, last] = [await newBranch(2), await newBranch(1), await newBranch(1)]
+  const payers = [gone.member, await home.signIn('MEMBER', gone.branch, { name: '李建国', memberId: gone.two }), next.member]
+  for (const { clerk, branch, ids } of [gone, next]) for (const id of ids) await assess(clerk, branch, id, { fen: 300_000 })
+  const notices = []
+  for (const payer of payers) {
+    const orderId = randomUUID()
+    await payer.call(contract.putMyOrder, { params: { orderId }, body: { provider: 'test', until: '2026-06', fen: 1500 } })
+    notices.push({ params: { code: 'test' }, body: signForTest(home.house.services, { orderId, fen: 1500, reference: orderId }) })
+  }
+  await collect(gone.clerk, gone.branch, [gone.one])
+  const { id: remittanceId } = await writeEntry(gone.clerk, gone.branch, { kind: 'REMITTED', fen: 1500 })
+  await admin.call(transferMember, {
+    params: { organisationId: town.id, memberId: gone.one },
+    body: { branchId: last.branch.id, since: payingOn },
+  })
+  await home.inside((ctx) => changeStanding(ctx, home.house.services, town.county, gone.two, { kind: 'DIED', on: payingOn, paper: '' }))
+  await expect(reorganise(gone.branch, { kind: 'DISSOLVE' })).rejects.toThrow('交给甲镇党委的党费没有核对')
+  const { id: entryId } = await writeEntry(admin, town, { kind: 'RECEIVED', remittanceId, fen: 1500 })
+  await reorganise(gone.branch, { kind: 'DISSOLVE' })
+  await expect(writeEntry(admin, town, { kind: 'REVERSAL', entryId, note: '看错' })).rejects.toThrow('对方已经撤销')
+  await reorganise(next.branch, { kind: 'MERGE', into: last.branch.id })
+  const before = (await bookOf(admin, town)).money?.balance ?? 0
+  for (const notice of [...notices, ...notices]) await home.stranger.call(contract.tellPaid, notice)
+  expect([(await bookOf(last.clerk, last.branch)).money?.toRemit, (await bookOf(admin, town)).money?.balance]).toEqual([
+    3000,
+    before + 1500,
+  ])
+})
+
+test('an allotment is written by who gives it and checked by who gets it, so that both books agree', async () => {
+  const { branch, clerk, refused } = await newBranch(1, {}, '丁村党支部')
+  const committee = home.node('丁镇党委')
+  const giver = await home.signIn('COMMITTEE_ADMIN', committee)
+  expect(await refused({ kind: 'ALLOTTED', fen: 5000, note: '自己记的' })).toBe('KIND_NOT_APPLICABLE')
+  const held = { kind: 'CARRIED', fen: 5000, note: '对账单' } as const
+  await writeEntry(giver, committee, held)
+  await expect(writeEntry(giver, committee, held)).rejects.toThrow('只记一次')
+  const allotment = { kind: 'USED', use: 'ALLOTMENT', fen: 5000, note: '订报' } as const
+  for (const toId of [undefined, town.id]) await expect(writeEntry(giver, committee, { ...allotment, toId })).rejects.toThrow('body.toId')
+  const { id: remittanceId } = await writeEntry(giver, committee, { ...allotment, toId: branch.id })
+  expect(await tasks(clerk)).toContain('allotted')
+  expect(await refused({ kind: 'RECEIVED', remittanceId, fen: 5001, note: '多了' })).toBe('NOT_THE_AMOUNT')
+  const both = async () => [(await bookOf(giver, committee)).money?.toUse, (await bookOf(clerk, branch)).money?.toUse]
+  const { id: entryId } = await writeEntry(clerk, branch, { kind: 'RECEIVED', remittanceId, fen: 4999, note: '少一分' })
+  expect([await both(), await tasks(clerk), await told(giver)]).toEqual([[1, 4999], ['assess'], ['丁村党支部核对下拨的党费，有情况要看']])
+  await expect(writeEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })).rejects.toThrow('已经核对过')
+  await writeEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '数错了' })
+  expect(await both()).toEqual([0, 0])
+  await writeEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })
+  expect([await both(), await tasks(clerk)]).toEqual([[5000, 0], ['assess']])
+})
+
+// The last: it moves the clock.
+test('remitted and checked to the fen, used, published in January, and set again by one press', async () => {
+  const { branch, clerk, ids, one, member, at, refused } = await newBranch(3)
+  await assess(clerk, branch, one, { fen: 300_001 })
+  await assessAsProposed(clerk, branch)
+  await collect(clerk, branch, [one])
+  const year = { params: { ...at, year: '2026' } }
+  await collect(clerk, branch, ids)
+  await writeEntry(clerk, branch, { kind: 'VOLUNTARY', memberId: one, fen: 100_000 })
+  expect(await tasks(clerk)).toEqual(['remit'])
+  expect(await refused({ kind: 'REMITTED', fen: 103_039 })).toBe('NOT_THE_AMOUNT')
+  expect(await refused({ kind: 'USED', use: 'TRAINING', fen: 1, note: '坐支' })).toBe('NOT_THE_AMOUNT')
+  const { id: remittanceId } = await writeEntry(clerk, branch, { kind: 'REMITTED', fen: 103_040 })
+  const bankFile = { params: { ...at, entryId: remittanceId } }
+  expect((await clerk.refusal(contract.getBankFile, bankFile)).code).toBe('NOTHING_ON_RECORD')
+  const account = { name: '=甲镇党委"党费"', bank: '农村信用社', number: '0000000012345678' }
+  await admin.call(contract.putBankAccount, { params: { organisationId: town.id }, body: account })
+  expect(String(await clerk.call(contract.getBankFile, bankFile))).toContain('"0000000012345678","甲镇党委""党费""","农村信用社","1030.40"')
+
+  expect(await tasks(admin)).toEqual(['receive'])
+  const before = (await bookOf(admin, town)).money?.balance ?? 0
+  const short = { kind: 'RECEIVED' as const, remittanceId, fen: 103_039 }
+  const check = async (who: Person, { id }: Node, body: typeof short) =>
+    (await who.refusal(contract.putEntry, { params: { organisationId: id, entryId: randomUUID() }, body })).code
+  expect([await check(admin, town, short), await check(clerk, branch, short)]).toEqual(['REASON_NEEDED', 'NOT_FOUND'])
+  const wrongly = await writeEntry(admin, town, { ...short, fen: 3040, note: '看错' })
+  expect((await bookOf(clerk, branch)).money).toMatchObject({ toRemit: 100_000, central: 96_960 })
+  await writeEntry(admin, town, { kind: 'REVERSAL', entryId: wrongly.id, note: '看错了' })
+  await writeEntry(admin, town, { ...short, note: '少一分' })
+  expect([await check(admin, town, short), await refused({ kind: 'REVERSAL', entryId: remittanceId, note: '撤' })]).toEqual([
+    'WRONG_STATE',
+    'WRONG_STATE',
+  ])
+  expect(await remit(clerk, branch, admin, town)).toBe(1)
+  expect((await bookOf(admin, town)).money).toMatchObject({ balance: before + 103_040, central: 100_000, toUse: before + 3040 })
+  expect(await tasks(admin)).toEqual(['remit'])
+  const allotted = await writeEntry(admin, town, { kind: 'USED', use: 'ALLOTMENT', toId: branch.id, fen: 2000, note: '订报' })
+  await writeEntry(clerk, branch, { kind: 'RECEIVED', remittanceId: allotted.id, fen: 2000 })
+  await writeEntry(clerk, branch, { kind: 'USED', use: 'MATERIAL', fen: 1250, note: '订报' })
+
+  const book = await new exceljs.Workbook().xlsx.load((await clerk.call(contract.getLedger, year)) as ArrayBuffer)
+  const balances = book.worksheets[0]?.getColumn(8).values.slice(2)
+  expect(balances).toEqual([30, 30.2, 30.4, 1030.4, 0, 1000, 0, 0.01, 0, 20, 7.5])
+
+  setClock(new Date('2027-01-04T09:00:00+08:00'))
+  const [later, reader] = [await clerk.elsewhere(home.house), await member.elsewhere(home.house)]
+  expect((await tasks(later)).toSorted()).toEqual(['assess', 'collect', 'publish'])
+  // One wage among farmers: the sum would tell it.
+  const published = async () => {
+    await later.call(contract.publishYear, { ...year, body: {} })
+    return [...(await reader.call(contract.getMyDues)).publications, textOf(await later.call(contract.getPublicationPaper, year))]
+  }
+  expect(await published()).toMatchObject([
+    { year: 2026, withheld: true, kinds: { DUES: 0, VOLUNTARY: 0, REMITTED: 0, ALLOTTED: 2000 }, uses: { MATERIAL: 1250 }, closing: 750 },
+    expect.not.stringMatching(/30\.40|建国/),
+  ])
+  expect(await tasks(later)).not.toContain('publish')
+  for (const memberId of ids.slice(1)) await assess(later, branch, memberId, { fen: 200_000, from: '2026-06', reason: '有了工资' })
+  await collect(later, branch, ids, { until: '2026-06', on: '2026-12-31' })
+  expect(await tasks(later)).toContain('publish')
+  expect(await published()).toMatchObject([
+    { withheld: false, opening: 0, kinds: { DUES: 5000, VOLUNTARY: 100_000, REMITTED: 103_040 }, closing: 750 + 2 * 980 },
+    expect.stringMatching(/收入：党费50\.00.*结余27\.10/),
+  ])
+  expect(await assessAsProposed(later, branch)).toBe(3)
+  expect((await own(reader)).assessments[0]).toMatchObject({ from: '2027-01', fen: 300_001, monthly: 3000 })
+  expect(await tasks(later)).toEqual(['collect', 'remit'])
+})

@@ -1,0 +1,118 @@
+/** The ledger: entries are added and read, and the sums of a book follow from them. */
+import type { z } from 'zod'
+import { type DuesBook, type DuesEntry, type DuesPublication, entryKinds } from '#contract/membership/dues'
+import { type Context, DomainError, insert, type Node, type RawBuilder, sql } from '#platform'
+import { dayOf } from '#rules'
+
+export type Entry = z.output<typeof DuesEntry>
+type Book = z.output<typeof DuesBook>
+export type Figures = Omit<z.output<typeof DuesPublication>, 'organisationName' | 'year' | 'on' | 'byName' | 'withheld'>
+
+/** What stands on a receipt: its day and the end of its id. */
+const number = sql`to_char(e.on_day, 'YYYYMMDD') || '-' || upper(right(e.id::text, 8))`
+const isReversed = (entry: string) => sql`exists (select from dues.entry x where x.reverses = ${sql.ref(`${entry}.id`)})`
+
+/** Entries, the latest first. @param which about `e` */
+export const listEntries = (ctx: Context, which: RawBuilder<unknown>, most: number | null = null): Promise<Entry[]> =>
+  ctx.query(sql<Entry>`
+    select e.id, ${number} as number, e.kind, e.on_day as "on", e.fen::float8, e.central::float8, e.name, e.organisation_id, e.organisation_name,
+      e.months, e.way, e.use, e.through, e.note, e.by_name, e.reverses, ${isReversed('e')} as reversed
+    from dues.entry e where ${which} order by e.on_day desc, e.place desc limit ${most}`)
+
+/** @param which about `e` @throws DomainError NOT_FOUND */
+export async function getEntry(ctx: Context, id: string, which: RawBuilder<unknown> = sql`true`): Promise<Entry> {
+  const [entry] = await listEntries(ctx, sql`e.id = ${id} and ${which}`)
+  if (entry === undefined) throw new DomainError('NOT_FOUND')
+  return entry
+}
+
+export type NewEntry = Pick<Entry, 'id' | 'kind' | 'fen'> &
+  Partial<Pick<Entry, 'central' | 'name' | 'months' | 'way' | 'use' | 'through' | 'note' | 'reverses'>> & {
+    contentHash: Buffer
+    onDay?: string
+    memberId?: string | null
+    otherId?: string | null
+    otherPath?: string | null
+    gatheringId?: string | undefined
+    aboutId?: string | null
+  }
+
+/** Adds to the book of an organisation, in the caller's name. */
+export async function recordEntries(
+  ctx: Context,
+  book: Pick<Node, 'id' | 'county' | 'path' | 'name'>,
+  entries: readonly NewEntry[],
+): Promise<void> {
+  const { county, path, id: organisationId, name: organisationName } = book
+  const common = { county, path, organisationId, organisationName, accountId: ctx.account.id, byName: ctx.account.name }
+  await ctx.query(
+    insert(
+      'dues.entry',
+      entries.map((entry) => ({ ...common, onDay: dayOf(ctx.now), ...entry })),
+    ),
+  )
+  for (const { id, memberId, reverses } of entries)
+    ctx.happened(typeof reverses === 'string' ? 'dues.entry.reversed' : 'dues.entry.written', book, id, { person: memberId ?? id })
+}
+
+/**
+ * SQL: what moved the money of a book. Its own entries, and where the other side found another sum than was remitted or allotted, the difference: so
+ * what is short by one 分 is still here, and both books agree.
+ */
+export const linesOf = (organisationId: string): RawBuilder<unknown> => sql`
+  select id, place, on_day, kind, fen, central, use from dues.entry where organisation_id = ${organisationId}
+  union all
+  select r.id, r.place, r.on_day, m.kind, r.fen - s.sign * m.fen, r.central - s.sign * m.central, m.use
+  from dues.entry r join dues.entry m on m.id = r.about_id, lateral (select case when r.reverses is null then 1 else -1 end as sign) s
+  where r.other_id = ${organisationId} and r.fen <> s.sign * m.fen`
+
+export const goesOut = (kind: Entry['kind']): boolean => kind === 'REMITTED' || kind === 'USED'
+
+export const noSums = () => Object.fromEntries(entryKinds.map((kind) => [kind, 0])) as Figures['kinds']
+
+/** Sums of a book from one day to another, and what it held before and after. `central` is what came in for the centre. */
+export async function figuresOf(
+  ctx: Context,
+  organisationId: string,
+  first = '1900-01-01',
+  last = '2199-12-31',
+): Promise<Figures & { centralLeft: number }> {
+  const rows = await ctx.query(sql<Pick<Entry, 'kind' | 'use' | 'fen' | 'central'> & { isBefore: boolean }>`
+    select kind, use, on_day < ${first}::date as is_before, sum(fen)::float8 as fen, sum(central)::float8 as central
+    from (${linesOf(organisationId)}) l where on_day <= ${last}::date group by 1, 2, 3`)
+  const kinds = noSums()
+  const figures = { opening: 0, kinds, uses: {} as Figures['uses'], central: 0, closing: 0, centralLeft: 0 }
+  for (const { kind, use, isBefore, fen, central } of rows) {
+    const sign = goesOut(kind) ? -1 : 1
+    figures.closing += sign * fen
+    figures.centralLeft += sign * central
+    if (isBefore) {
+      figures.opening += sign * fen
+      continue
+    }
+    kinds[kind] += fen
+    if (sign > 0) figures.central += central
+    if (use !== null && fen !== 0) figures.uses[use] = fen
+  }
+  return figures
+}
+
+/** What a branch has that it need not remit. */
+export const leftToUse = (kinds: Figures['kinds']): number => kinds.CARRIED + kinds.ALLOTTED - kinds.USED
+
+/** A branch remits all that it collects, and uses only what was allotted to it. A committee keeps a share, but nothing of the centre's. */
+export async function moneyOf(ctx: Context, organisationId: string, collects: boolean): Promise<NonNullable<Book['money']>> {
+  const { kinds, closing: balance, centralLeft } = await figuresOf(ctx, organisationId)
+  const central = Math.max(0, centralLeft)
+  const toUse = collects ? leftToUse(kinds) : balance - central
+  return { balance, central, toUse, toRemit: balance - toUse }
+}
+
+/** Remittances and allotments that stand, each with what the other side said of it: all that wait, and the latest of the others. @param which about `e` */
+export const listRemittances = (ctx: Context, which: RawBuilder<unknown>): Promise<Book['remitted']> =>
+  ctx.query(sql<Book['remitted'][number]>`
+    select e.id, e.kind = 'USED' as is_allotment, ${number} as number, e.on_day as "on", e.organisation_name as "from", e.name as "to", e.fen::float8, e.central::float8,
+      r.fen::float8 as received, coalesce(r.note, '') as note
+    from dues.entry e left join dues.entry r on r.about_id = e.id and r.reverses is null and not ${isReversed('r')}
+    where ${which} and (e.kind = 'REMITTED' or e.kind = 'USED' and e.other_id is not null) and e.reverses is null and not ${isReversed('e')}
+    order by r.id is not null, e.place desc limit 200`)

@@ -1,0 +1,23 @@
+/** Dues 党费: what each member pays, and the book in which an organisation keeps it to the 分. */
+import { consequences } from '#modules/core/cases'
+import { provideOpenWork } from '#modules/directory/organisations'
+import type { Module } from '#platform'
+import { followBooks, moneyLeft } from './projections.ts'
+import { ofReliefs } from './relief.ts'
+import { routes } from './routes.ts'
+import { tables } from './tables.ts'
+import { tasksOf } from './tasks.ts'
+
+export { paidUntil } from './accounts.ts'
+
+export const dues: Module = {
+  name: 'dues',
+  tables,
+  handlers: routes,
+  projections: [followBooks],
+  tasks: tasksOf,
+  provides() {
+    consequences.set('dues-relief', ofReliefs)
+    provideOpenWork(moneyLeft)
+  },
+}

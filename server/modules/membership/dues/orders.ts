@@ -1,0 +1,114 @@
+/** A member pays online: an order, and the entry that follows from the provider's notice. */
+import type { putMyOrder } from '#contract/membership/dues'
+import type { BodyOf } from '#contract/operation'
+import { findNode } from '#modules/directory/organisations'
+import { cannot, type Context, DomainError, hashOf, inNameOf, insert, type Node, type Services, sql, wrong } from '#platform'
+import { inYuan, type MonthPart, toPay } from '#rules'
+import { findAccount, holdAccounts, refuseAhead, whenAt } from './accounts.ts'
+import { collects, committeesAbove, keepsNone } from './clerks.ts'
+import { recordEntries } from './entries.ts'
+import { holdKeeper } from './projections.ts'
+import { providersOf, type Signed, signForTest } from './providers.ts'
+
+/** @returns where it is paid @throws DomainError NOT_FOUND, NO_PROVIDER, NOT_THE_AMOUNT, PAID_LATE, TOO_FAR_AHEAD, ID_TAKEN */
+export async function order(ctx: Context, services: Services, id: string, asked: BodyOf<typeof putMyOrder>): Promise<string> {
+  const provider = providersOf(services).find(({ code }) => code === asked.provider)
+  if (provider === undefined)
+    throw wrong(
+      'NO_PROVIDER',
+      'body.provider',
+      '这里不能这样交，请把党费交给支部。',
+      'That way of paying is not offered; pay at your branch.',
+    )
+  const account = await findAccount(ctx, ctx.account.subjectId)
+  const home = account?.isAtHome === true ? await findNode(ctx, account.organisationId) : undefined
+  if (account === undefined || home === undefined) throw new DomainError('NOT_FOUND')
+  if (!collects(home)) throw keepsNone(home)
+  const { memberId, name } = account
+  const [when, contentHash] = [whenAt(ctx, home), hashOf([memberId, asked])]
+  const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from dues.order where id = ${id}`)
+  if (before?.contentHash.equals(contentHash) === true) return provider.payAt({ id, fen: asked.fen })
+  if (before !== undefined) throw new DomainError('ID_TAKEN')
+  refuseAhead(asked.until, when, 'body.until')
+  const { fen, parts: months, late } = toPay(account.months, asked.until, when)
+  if (fen !== asked.fen)
+    throw wrong(
+      'NOT_THE_AMOUNT',
+      'body.fen',
+      `现在应交${inYuan(fen)}元，请刷新再看。`,
+      `${inYuan(fen)} yuan are to pay by now; look again.`,
+    )
+  if (late !== null)
+    throw cannot('PAID_LATE', `${late.zh}。请向支部说明情况后当面补交。`, `${late.en}. Tell your branch why, and pay there.`)
+  const book = { county: home.county, organisationId: home.id, path: home.path, organisationName: home.name }
+  await ctx.query(
+    insert('dues.order', { ...book, id, memberId, name, accountId: ctx.account.id, provider: provider.code, fen, months, contentHash }),
+  )
+  ctx.audit({ operation: 'dues.putMyOrder', county: home.county, subjectId: memberId, rows: 1 })
+  return provider.payAt({ id, fen })
+}
+
+interface Order {
+  organisationId: string
+  memberId: string
+  name: string
+  accountId: string
+  fen: number
+  months: MonthPart[]
+}
+
+/** The book that the order was for. Where that is dissolved: the member's present one, or else that of the committee to which it would have been remitted. */
+async function bookFor(ctx: Context, organisationId: string, memberId: string): Promise<Node> {
+  const ordered = await holdKeeper(ctx, organisationId)
+  if (ordered !== undefined) return ordered
+  const [account, dissolved] = await Promise.all([findAccount(ctx, memberId), findNode(ctx, organisationId)])
+  const home = account?.isAtHome === true ? await holdKeeper(ctx, account.organisationId) : undefined
+  if (home !== undefined && collects(home)) return home
+  for (const { id } of dissolved === undefined ? [] : await committeesAbove(ctx, dissolved)) {
+    const committee = await holdKeeper(ctx, id)
+    if (committee !== undefined) return committee
+  }
+  throw new DomainError('NOT_FOUND')
+}
+
+/**
+ * Writes what has arrived, once however often it is told. Months that were paid otherwise meanwhile are paid twice then, and set off next time:
+ * money that has arrived is never refused.
+ * @throws DomainError NOT_FOUND, NOT_SIGNED, NOT_THE_AMOUNT, ID_TAKEN
+ */
+export async function takeNotice(ctx: Context, services: Services, code: string, notice: Signed): Promise<void> {
+  const provider = providersOf(services).find((each) => each.code === code)
+  if (provider === undefined) throw new DomainError('NOT_FOUND')
+  const paid = provider.read(notice)
+  if (paid === undefined) throw wrong('NOT_SIGNED', 'body.signature', '签名不对。', 'The signature is not right.')
+  const { orderId: record, reference } = paid
+  const { accountId, memberId, name, fen, months, organisationId } = await ctx.as(
+    { ...ctx.caller, account: null, post: null, record },
+    (part) =>
+      part.get(sql<Order>`
+      select organisation_id, member_id, name, account_id, fen::float8, months
+      from dues.order where id = ${record} and provider = ${code}`),
+  )
+  if (paid.fen !== fen) throw wrong('NOT_THE_AMOUNT', 'body.message', '金额和订单不符。', 'That is not the amount of the order.')
+  await ctx.as({ ...inNameOf({ id: accountId, name, subjectId: memberId }), record }, async (own) => {
+    await holdAccounts(own, [memberId])
+    const contentHash = hashOf([code, reference])
+    const before = await own.find(sql<{ contentHash: Buffer }>`select content_hash from dues.entry where id = ${record}`)
+    if (before?.contentHash.equals(contentHash) === true) return
+    if (before !== undefined)
+      throw cannot('ID_TAKEN', '这张订单已经付过，请把这一笔退回。', 'This order was paid by another payment; refund this one.')
+    const note = `${provider.words.zh} ${reference}`
+    await recordEntries(own, await bookFor(own, organisationId, memberId), [
+      { id: record, kind: 'DUES', fen, memberId, name, months, way: 'ONLINE', note, contentHash },
+    ])
+  })
+}
+
+/** The test provider pays an order of the caller. @returns the notice it has sent @throws DomainError NOT_FOUND */
+export async function payForTest(ctx: Context, services: Services, orderId: string): Promise<Signed> {
+  const { fen } = await ctx.get(sql<{ fen: number }>`
+    select fen::float8 from dues.order where id = ${orderId} and member_id = ${ctx.account.subjectId} and provider = 'test'`)
+  const notice = signForTest(services, { orderId, fen, reference: orderId.slice(-12) })
+  await takeNotice(ctx, services, 'test', notice)
+  return notice
+}

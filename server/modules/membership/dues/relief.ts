@@ -1,0 +1,35 @@
+/** 党费减免 (procedures/membership/duesRelief.ts): its months are counted when it is asked for, and its approval is written beside the assessments. */
+import type { Consequences } from '#modules/core/cases'
+import { cannot, insert } from '#platform'
+import { membersIn, stateOf } from '#procedures'
+import { addDays, dayOf, monthAfter } from '#rules'
+import { findAccount, holdAccounts, thisMonth } from './accounts.ts'
+import { collects, keepsNone } from './clerks.ts'
+
+export const ofReliefs: Partial<Consequences> = {
+  isOffered: (_ctx, at) => Promise.resolve(collects(at)),
+  // What is offered a month is not compared with the dues: the refusal would tell them to whoever tries.
+  async opens(ctx, _services, { organisation }, said) {
+    if (organisation !== null && !collects(organisation)) throw keepsNone(organisation)
+    const { months = [] } = (await findAccount(ctx, membersIn(said)[0]?.[1].memberId ?? null)) ?? {}
+    const last = months.at(-1)?.month
+    const first = months.find(({ due, paid }) => paid < due)?.month ?? (last === undefined ? thisMonth(ctx) : monthAfter(last))
+    return { since: `${first}-01`, until: addDays(`${monthAfter(first, Number(said.months))}-01`, -1) }
+  },
+  async moved(ctx, _services, { county, id, life }, added) {
+    if (stateOf(life) !== 'GRANTED' || added.length === 0) return
+    const memberId = membersIn(life.answers)[0]?.[1].memberId ?? id
+    await holdAccounts(ctx, [memberId])
+    const account = await findAccount(ctx, memberId)
+    if (account?.isAtHome !== true)
+      throw cannot(
+        'NOT_ON_ROSTER',
+        '这名党员已经不在这里，请选“不批准”，由本人向现在的支部申请。',
+        'The member does not belong here any more. Refuse it; they ask their present branch.',
+      )
+    const { since, until, monthly = 0 } = life.answers as { since: string; until: string; monthly?: number }
+    const months = { fromMonth: since.slice(0, 7), untilMonth: until.slice(0, 7), monthly }
+    const by = { byName: ctx.account.name, onDay: dayOf(ctx.now) }
+    await ctx.query(insert('dues.assessment', { county, id, memberId, place: account.written.length + 1, ...months, ...by }))
+  },
+}

@@ -1,0 +1,10 @@
+import { entryKinds, uses, ways } from '#contract/membership/dues'
+import type { Placement } from '#platform'
+
+export const tables: Placement[] = [
+  { table: 'dues.book', placement: 'distributed', by: 'county', open: 'ids of officers; read by members and by those below' },
+  { table: 'dues.assessment', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },
+  { table: 'dues.entry', placement: 'distributed', by: 'county', values: { kind: entryKinds, way: ways, use: uses } },
+  { table: 'dues.order', placement: 'distributed', by: 'county' },
+  { table: 'dues.publication', placement: 'distributed', by: 'county', open: 'sums that were published to the members below' },
+]

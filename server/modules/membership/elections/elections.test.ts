@@ -1,0 +1,572 @@
+/**
+ * Elections from the request to the new secretary's first act, and what can go wrong on the way.
+ *
+ * Seen to fail: with the posts left to the security administrator, and with candidates let to approve.
+ */
+import { randomUUID } from 'node:crypto'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { putAttendance } from '#contract/party-life/attendance'
+import { getCase, listOpenable, openCase } from '#contract/core/cases'
+import { getElection, getElectionOutlook } from '#contract/membership/elections'
+import * as meetings from '#contract/party-life/meetings'
+import { putMember } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import { getOrganisation, putChange } from '#contract/directory/organisations'
+import { getPaper } from '#contract/portal/papers'
+import { putRecord } from '#contract/party-life/record'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Planted } from '#test-app'
+import { changeStanding } from '#modules/directory/members'
+import { setClock, sql } from '#platform'
+import { addDays, addMonths, addYears, dated, dayOf, inChinese } from '#rules'
+import { election as vectors } from '#rules/vectors'
+import { agreed } from '../../../test/approvals.ts'
+import {
+  act,
+  type Acting,
+  askForElection,
+  count,
+  type Electing,
+  electSecretary,
+  headCount,
+  meet,
+  nominate,
+  paperOf,
+  refused,
+  requesting,
+  slate,
+  viewOf,
+} from '../../../test/election.ts'
+import { earlierToday } from '../../../test/gathering.ts'
+import { memberBody } from '../../../test/membership.ts'
+import { doAdded } from '../../../test/passTime.ts'
+import { readPdf } from '../../../test/pdf.ts'
+import { smallTree } from '../../../test/tree.ts'
+
+const today = dayOf(new Date())
+const below = (name: string, kind: Planted['kind'] = 'BRANCH'): Planted => ({ name, kind, above: '甲镇党委', county: '532530' })
+const sized = [3, 5, 11, 24, 40]
+let place: OpenTestHouse
+let town: Acting
+const branches = new Map<number, { branch: Acting; ids: string[] }>()
+const of = (size: number) => branches.get(size) ?? expect.unreachable()
+
+const actingAt = async (
+  ...[role, name, more]: [Parameters<OpenTestHouse['signIn']>[0], string, { name: string; memberId?: string; phone?: string }]
+): Promise<Acting> => ({
+  person: await place.signIn(role, name, more),
+  at: place.node(name),
+})
+
+async function register(at: string, people: readonly Parameters<typeof memberBody>[0][]): Promise<string[]> {
+  const ids = people.map(() => randomUUID())
+  for (const [n, memberId] of ids.entries())
+    await town.person.call(putMember, { params: { organisationId: place.node(at).id, memberId }, body: memberBody(people[n]) })
+  return ids
+}
+
+const decide = (at: string, change: object) => ({
+  params: { organisationId: place.node(at).id, changeId: randomUUID() },
+  body: { documentNo: randomUUID(), decidedOn: dayOf(new Date()), effectiveOn: dayOf(new Date()), change: change as never },
+})
+
+function termUntil(at: string, nominalEndOn: string, seated: readonly (readonly [role: string, memberId: string])[], seq = 1) {
+  const seats = seated.map(([role, memberId]) => ({ role, memberId, name: '-', from: '2020-01-01', until: null, source: 'ELECTED' }))
+  return town.person.call(
+    putChange,
+    decide(at, { kind: 'TERM', term: { seq, startOn: '2020-01-01', nominalEndOn, extendedTo: null, seats } }),
+  )
+}
+
+async function textOf(election: Electing, name: string): Promise<string> {
+  const file = await paperOf(election, name)
+  if (process.env['PICTURES']) {
+    mkdirSync('test-results/papers', { recursive: true })
+    writeFileSync(`test-results/papers/election-${name}.pdf`, file)
+  }
+  return readPdf(file).text
+}
+
+const termAt = async ({ at }: Acting) => (await town.person.call(getOrganisation, { params: { organisationId: at.id } })).term
+const waiting = async ({ person }: Acting) =>
+  (await person.call(listMyTasks)).items.flatMap(({ title }) => (title.zh.startsWith('换届') ? [title.zh] : []))
+const postsAt = async ({ at }: Acting) =>
+  (
+    await place.inside((ctx) =>
+      ctx.query(sql<{ held: string }>`
+        select a.name || ' ' || p.role as held from platform.post p join platform.account a on a.id = p.account_id
+        where p.node_id = ${at.id} and p.role <> 'MEMBER' and coalesce(p.until_day, 'infinity') >= platform.today() order by p.role`),
+    )
+  ).map(({ held }) => held)
+const dies = (memberId: string) =>
+  place.inside((ctx) => changeStanding(ctx, place.house.services, '532530', memberId, { kind: 'DIED', on: today, paper: '死亡证明' }))
+
+async function begin(branch: Acting, seats: number, more = {}): Promise<Electing> {
+  const election = await askForElection(branch, town, { seats, ...more })
+  await act(election, 'approve')
+  return election
+}
+
+beforeAll(async () => {
+  const others = [
+    below('渐增党支部'),
+    below('指挥部临时党支部', 'TEMP_BRANCH'),
+    { ...below('园区党工委', 'WORK_COMMITTEE'), above: '甲县委' },
+    { ...below('局党组', 'PARTY_GROUP'), above: '甲县委' },
+  ]
+  place = await openTestHouse([...smallTree, ...sized.map((size) => below(`${size}人党支部`)), ...others])
+  town = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  const names = [...new Set(vectors.orders.flat())]
+  for (const size of sized) {
+    const ids = await register(
+      `${size}人党支部`,
+      Array.from({ length: size }, (_, n) => ({
+        name: (size === 40 ? names[n] : undefined) ?? `赵${inChinese(size === 5 && n === 0 ? 99 : n)}`,
+      })),
+    )
+    branches.set(size, { branch: await actingAt('RECORDER', `${size}人党支部`, { name: '白记录' }), ids })
+  }
+})
+afterAll(() => place.close())
+
+test('a village elects: from the request to the minute in which the posts change hands', async () => {
+  const names = ['李阿普', '白云芬', '盘文亮', '王伟', '王伟', '邓小梅', '马永福', '罗志明', '普阿诺', '陈金梅', '杨春兰']
+  const ids = await register(
+    '甲村党支部',
+    names.map((name, n) => ({ name, joinedOn: `${1990 + n}-07-01`, fullMemberOn: `${1991 + n}-07-01`, phone: `1000000${1000 + n}` })),
+  )
+  const [li = '', bai = '', pan = '', wang = '', otherWang = '', deng = '', ma = '', luo = '', pu = '', chen = '', yang = ''] = ids
+  const [young = ''] = await register('甲村党支部', [
+    { name: '刀小新', stage: 'PROBATIONARY', joinedOn: addMonths(today, -2), fullMemberOn: null },
+  ])
+  await termUntil(
+    '甲村党支部',
+    addMonths(today, 2),
+    [
+      ['书记', li],
+      ['组织委员', bai],
+      ['宣传委员', ma],
+    ],
+    8,
+  )
+  const branch = await actingAt('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普', memberId: li })
+  await actingAt('RECORDER', '甲村党支部', { name: '白云芬', memberId: bai })
+  const member = await actingAt('MEMBER', '甲村党支部', { name: '盘文亮', memberId: pan, phone: '10000001002' })
+
+  const election = await askForElection(branch, town, { seats: 3, deputy: true })
+  expect((await branch.person.refusal(openCase, requesting(branch, { what: 'TERM', meetOn: today, seats: 3, deputy: false }))).code).toBe(
+    'WRONG_STATE',
+  )
+  expect(await waiting(town)).toEqual(['换届选举：请示待批复'])
+  expect(await textOf(election, '请示')).toMatch(/差额选举委员3名（候选人不少于4名）.*正式党员11人，达到7人：设委员会/)
+  expect(await refused(election, 'approve', {}, branch)).toContain('WRONG_STATE')
+  await act(election, 'approve', { documentNo: '甲党发〔2026〕8号' })
+  expect(await textOf(election, '请示的批复')).toMatch(/^甲镇党委关于同意换届选举的批复甲党发〔2026〕8号甲村党支部：/)
+  expect(await waiting(branch)).toEqual(['换届选举：酝酿候选人'])
+
+  expect(await refused(election, 'nominate', slate([li, pan, wang], [pan]))).toContain('至少提名4人')
+  expect(await refused(election, 'nominate', slate([li, pan, wang, young], [pan]))).toContain('有被选举权')
+  expect(await refused(election, 'nominate', slate([li, pan, wang, otherWang], [deng]))).toContain('也要是委员候选人')
+  expect(await refused(election, 'nominate', { slate: { candidates: 'all' } })).toContain('body.answers.slate.candidates')
+  const away = [
+    { memberId: yang, reason: 'BEDRIDDEN' },
+    { memberId: chen, reason: 'SHOULD_HAVE_TRANSFERRED_6M' },
+  ]
+  await nominate(election, slate([pan, li, otherWang, wang], [pan, li], [], away), [yang])
+  expect(await textOf(election, '候选人请示')).toContain('陈金梅（外出半年以上')
+  expect(await textOf(election, '候选人批复')).toMatch(/副书记暂缺。同意杨春兰经党员大会通过后/)
+  expect(await textOf(election, '选举办法')).toMatch(
+    /由党员大会选举委员3名，委员会全体会议选举书记1名。.*五分之四.*超过应到会有选举权人数的半数/,
+  )
+  expect(await textOf(election, '委员选票')).toContain('王伟（1993年7月入党）王伟（1994年7月入党）李阿普盘文亮')
+  expect(await textOf(election, '书记选票'), 'as approved, not by strokes').toContain('盘文亮李阿普')
+  const asMember = { params: { organisationId: branch.at.id, caseId: election.caseId }, query: {} }
+  expect((await member.person.ask(getElection, asMember)).status, 'who is ill is not for every member').toBe(404)
+
+  const params = { organisationId: branch.at.id, gatheringId: randomUUID() }
+  const at = earlierToday()
+  await branch.person.call(meetings.putGathering, {
+    params,
+    body: { title: '换届选举大会', segments: [{ id: randomUUID(), kind: 'GENERAL_MEETING' }], mode: 'HYBRID', plannedStart: at },
+  })
+  await branch.person.call(meetings.notifyGathering, { params })
+  await branch.person.call(meetings.startGathering, { params, body: { at } })
+  const mark = (state: 'PRESENT_ONSITE' | 'PRESENT_ONLINE' | 'ABSENT', ...whom: string[]) =>
+    branch.person.call(putAttendance, {
+      params,
+      body: { rows: whom.map((memberId) => ({ memberId, state, deviceAt: new Date().toISOString() })) },
+    })
+  await mark('PRESENT_ONSITE', li, bai, pan, wang, otherWang, deng, ma, luo, young)
+  await mark('PRESENT_ONLINE', pu)
+  // Eight with a vote are in the room: one short of eleven, and enough of ten.
+  expect(await refused(election, 'meet', await headCount(election, [], { agree: 5 }))).toContain(
+    '须有9人（五分之四以上：8×5＜11×4），还差1人',
+  )
+  expect(await refused(election, 'meet', await headCount(election, [], { agree: 8, scrutineers: [li] }))).toContain('不是候选人')
+  expect(await refused(election, 'meet', await headCount(election, [], { agree: 8, on: addDays(today, -1) }))).toContain('上级同意候选人')
+  await meet(election, [], { agree: 8, scrutineers: [deng], counters: [luo] })
+  expect(await textOf(election, '委员计票单（空白）')).toContain('至少6票')
+  expect(await count(election, { [pan]: 8, [wang]: 7, [otherWang]: 6, [li]: 3 })).toBe('SESSION')
+  expect(await refused(election, 'withdraw')).toContain('WRONG_STATE')
+  const sheet = await textOf(election, '委员计票结果')
+  expect(sheet).toContain('应到会11－1＝10人')
+  expect(sheet).not.toContain('杨春兰')
+  expect(await refused(election, 'meet', await headCount(election, [otherWang]))).toContain('2×5＜3×4')
+  await meet(election)
+  expect(
+    await refused(election, 'count', {
+      tally: { handedOut: 3, returned: 3, invalid: 0, votes: [pan, li].map((memberId, n) => ({ memberId, agree: 2 - n, abstain: 0 })) },
+    }),
+  ).toContain('能当选这个职位')
+  expect(await count(election, { [pan]: 3 })).toBe('ELECTED')
+  await act(election, 'report', { duties: [{ memberId: wang, role: '组织委员' }] })
+  expect(await textOf(election, '选举结果报告')).toContain(
+    '书记盘文亮，组织委员王伟（1993年7月入党），委员王伟（1994年7月入党）。当选的委员报请备案，书记报请批准。',
+  )
+
+  await mark('ABSENT', ma)
+  expect(await refused(election, 'reply')).toContain('点名后来改过')
+  await mark('PRESENT_ONSITE', ma)
+  const told = { secretaryPhone: '10000001002', recorderPhone: '10000001003' }
+  expect(await postsAt(branch)).toEqual(['李阿普 BRANCH_SECRETARY', '白云芬 RECORDER'])
+  expect(await act(election, 'reply', { documentNo: '甲党发〔2026〕9号', ...told })).toBe('SEATED')
+  expect(await postsAt(branch)).toEqual(['盘文亮 BRANCH_SECRETARY', '王伟 RECORDER'])
+  expect(await termAt(branch)).toMatchObject({
+    seq: 9,
+    startOn: today,
+    nominalEndOn: addYears(today, 5),
+    seats: [
+      { role: '书记', memberId: pan },
+      { role: '组织委员', memberId: wang, name: '王伟' },
+      { role: '委员', memberId: otherWang },
+    ],
+  })
+  expect((await branch.person.ask(getElection, asMember)).status, 'the old post opens nothing').toBeGreaterThan(400)
+  expect(await textOf({ ...election, branch: town }, '任职批复')).toContain('同意盘文亮同志任书记')
+})
+
+describe('vectors worked out by hand, through the server and on paper', () => {
+  const groups = Map.groupBy(
+    vectors.counts,
+    ({ heads, seats, runoff }) => `${heads[0]} members, ${runoff ? 'a run-off' : `${seats} seats`}`,
+  )
+  test.each([...groups])('%s', async (_name, group) => {
+    const {
+      heads: [size],
+      seats,
+      agree,
+      runoff,
+    } = group[0] ?? expect.unreachable()
+    const { branch, ids } = of(size)
+    const election = await begin(branch, runoff ? 3 : seats === 1 ? 0 : seats)
+    const standing = ids.slice(0, runoff ? 4 : agree.length)
+    await nominate(election, slate(standing.length === 1 ? [] : standing, ids.slice(0, 1)))
+    await meet(election)
+    // Two are elected, and two have just over half.
+    const half = Math.floor(size / 2) + 1
+    if (runoff) await count(election, Object.fromEntries(standing.map((id, n) => [id, n < 2 ? size - 1 : half])))
+    const numbered = ids.slice(runoff ? 2 : 0)
+    for (const vector of group) {
+      const { name, heads, gives, says = '' } = vector
+      if ((await viewOf(election)).course.sitting?.present !== heads[1])
+        await act(election, 'meetAgain', await headCount(election, ids.slice(heads[1])))
+      const tally = vectors.tallyOf(vector, numbered)
+      if (typeof gives === 'string' && gives !== 'void') {
+        expect(await refused(election, 'count', { tally }), name).toContain(`body.answers.tally.${numbered[Number(gives)] ?? gives}`)
+        continue
+      }
+      await act(election, 'count', { tally })
+      const { course, papers, names } = await viewOf(election)
+      const numbers = (some: readonly string[]) =>
+        some
+          .map((id) => numbered.indexOf(id))
+          .filter((n) => n >= 0)
+          .toSorted((a, b) => a - b)
+      const found = {
+        elected: numbers(course.elected.map(({ memberId }) => memberId)),
+        tied: numbers(course.round?.why === 'TIE' ? course.round.candidates : []),
+      }
+      expect(found, name).toEqual(gives === 'void' ? { elected: [], tied: [] } : gives)
+      const text = await textOf(election, papers.find(({ words }) => words.zh.includes('计票结果'))?.words.zh ?? '')
+      expect(text, name).toContain(says)
+      expect(text, name).toContain(gives === 'void' ? '投票无效' : `当选${gives.elected.length}人`)
+      for (const [n, { memberId, agree: votes }] of tally.votes.entries()) {
+        const result = gives === 'void' || gives.elected.includes(n) ? '当选' : gives.tied.includes(n) ? '票数相等' : '(差|名次)'
+        expect(text, name).toMatch(new RegExp(`${names[memberId]}(（另选）)?${votes}[\\d—]+${result}`))
+      }
+      await act(election, 'strike', { why: '填错了' })
+    }
+    await act(election, 'stop', { why: '演练' })
+  })
+
+  test('who is expected', async () => {
+    for (const [size, present, consented, agree, expected, mayElect] of vectors.sittings) {
+      const { branch, ids } = of(size)
+      const election = await begin(branch, size === 3 ? 0 : 3)
+      const left = ids.slice(size - consented)
+      await nominate(
+        election,
+        slate(
+          size === 3 ? [] : ids.slice(0, 4),
+          ids.slice(0, 1),
+          [],
+          left.map((memberId) => ({ memberId, reason: 'BEDRIDDEN' })),
+        ),
+        left,
+      )
+      const sitting = await headCount(election, ids.slice(present), { agree })
+      if (mayElect) await act(election, 'meet', sitting)
+      expect(mayElect ? await textOf(election, '委员计票单（空白）') : await refused(election, 'meet', sitting)).toContain(
+        `党员${expected}人，实到${present}人`,
+      )
+      await act(election, 'stop', { why: '演练' })
+    }
+  })
+
+  test('how many candidates', async () => {
+    const { branch, ids } = of(24)
+    for (const [seats, need] of vectors.surpluses) {
+      const election = await begin(branch, seats)
+      expect(await textOf(election, '请示')).toContain(`委员${seats}名（候选人不少于${need}名）`)
+      expect(await refused(election, 'nominate', slate(ids.slice(0, need - 1), ids.slice(0, 1)))).toContain(`至少提名${need}人`)
+      await act(election, 'nominate', slate(ids.slice(0, need), ids.slice(0, 1)))
+      await act(election, 'withdraw')
+    }
+  })
+
+  test('how many elect, meet, admit and pass, in a branch that grows', async () => {
+    const branch = await actingAt('RECORDER', '渐增党支部', { name: '白记录' })
+    const { person } = branch
+    const ids: string[] = []
+    for (const [daysAgo, [size, elect, meets, pass]] of vectors.quorums.entries()) {
+      const more = Array.from({ length: size - ids.length }, (_, n) => ({
+        name: `钱${inChinese(ids.length + n)}`,
+        branchSince: '2020-01-01',
+      }))
+      ids.push(...(await register('渐增党支部', more)))
+      const election = await begin(branch, 0)
+      await nominate(election, slate([], ids.slice(0, 1)))
+      expect(await refused(election, 'meet', await headCount(election, ids.slice(elect - 1)))).toContain('还差1人')
+      await meet(election, ids.slice(elect))
+      expect(await textOf(election, '书记计票单（空白）')).toMatch(
+        new RegExp(`党员${size}人，实到${elect}人，须有${elect}人.*至少${pass}票`),
+      )
+      await act(election, 'stop', { why: '演练' })
+
+      const [params, at, itemId] = [{ organisationId: branch.at.id, gatheringId: randomUUID() }, earlierToday(daysAgo + 1), randomUUID()]
+      const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
+      await person.call(meetings.putGathering, { params, body: { title: '党员大会', segments, mode: 'ONSITE', plannedStart: at } })
+      await person.call(meetings.notifyGathering, { params })
+      await person.call(meetings.startGathering, { params, body: { at } })
+      const printed = async (kind: 'MINUTES' | 'RESOLUTIONS') =>
+        readPdf((await person.ask(getPaper, { params, query: { kind } })).body as Buffer).text
+      /** All who are there agree. */
+      const votes = async (present: number) => {
+        const rows = ids.slice(0, present).map((memberId) => ({ memberId, state: 'PRESENT_ONSITE' as const, deviceAt: at }))
+        const { version } = await person.call(putAttendance, { params, body: { rows } })
+        const vote = { itemId, title: '议题', ballot: 'HANDS' as const, agree: present, against: 0, abstain: 0, writtenOpinions: 0 }
+        const resolutions = (['ADMISSION', 'ORDINARY'] as const).map((kind) => ({ ...vote, kind }))
+        const agenda = [{ id: itemId, title: '议题', note: '' }]
+        const held = { actualStart: at, actualEnd: new Date(Date.parse(at) + 60_000).toISOString(), hostId: ids[0] ?? '' }
+        await person.call(putRecord, { params, body: { ...held, agenda, resolutions, minutes: '表决。', lateReason: '补录', version } })
+        return printed('RESOLUTIONS')
+      }
+      expect(await votes(pass - 1)).toMatch(new RegExp(`党员${size}人，实到${pass - 1}人，须有${pass}人[^。]*不能讨论接收.*表决未通过`))
+      expect((await votes(pass)).match(new RegExp(`赞成${pass}票，须有${pass}票[^。]*决议通过`, 'g'))).toHaveLength(2)
+      expect(await printed('MINUTES')).toContain(`党员${size}人，实到${pass}人，须有${meets}人`)
+    }
+  })
+
+  test('the order of names', async () => {
+    const { branch, ids } = of(40)
+    const election = await begin(branch, 3)
+    await nominate(election, slate(ids.slice(0, 20).toReversed(), ids.slice(0, 1)))
+    const ballot = await textOf(election, '委员选票')
+    for (const names of vectors.orders) expect(ballot).toMatch(new RegExp(names.join('.*')))
+    await act(election, 'withdraw')
+  })
+})
+
+describe('bad luck', () => {
+  test('a winner refuses, another dies before the reply, and the committee stays smaller', async () => {
+    const { branch, ids } = of(24)
+    const [a = '', b = '', c = '', d = '', e = '', f = '', g = ''] = ids
+    const refuser = await actingAt('MEMBER', '24人党支部', { name: '赵零', memberId: a })
+    const election = await begin(branch, 5, { deputy: true })
+    await nominate(election, slate([a, b, c, d, e, f], [a], [b]))
+    await meet(election)
+    await count(election, { [a]: 24, [b]: 24, [c]: 24, [d]: 24, [e]: 14, [f]: 10 })
+    // The one who lost does not move up, and alone is too few for a ballot.
+    expect(await act(election, 'decline', { leaving: { memberId: a, reason: 'REFUSES' } })).toBe('NOMINATING')
+    expect((await refuser.person.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh)).toContain(
+      '已记下：您退出这次选举',
+    )
+    await act(election, 'nominate', slate([f, g], [c], [b]))
+    await act(election, 'consent', { consent: { on: today, excluded: [] } })
+    await meet(election)
+    await count(election, { [g]: 13, [f]: 11 })
+    await meet(election)
+    await count(election, { [c]: 5 })
+    await count(election, { [b]: 3 })
+    await act(election, 'report')
+    expect(await refused(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toContain('还在')
+    await dies(e)
+    expect(await refused(election, 'reply')).toContain('有人退出')
+    expect(await act(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toBe('NOMINATING')
+    expect(await refused(election, 'reduce', { agree: 12 })).toContain('须有13人')
+    expect(await act(election, 'reduce', { agree: 13 })).toBe('ELECTED')
+    await act(election, 'report')
+    await act(election, 'reply')
+    expect((await termAt(branch))?.seats.map(({ role, memberId }) => [role, memberId])).toEqual([
+      ['书记', c],
+      ['副书记', b],
+      ['委员', d],
+      ['委员', g],
+    ])
+
+    // Later the secretary dies too: one seat is filled, and the deputy becomes secretary of the same term.
+    await dies(c)
+    const second = await begin(branch, 1, { what: 'BY_ELECTION' })
+    expect(await refused(second, 'nominate', slate([d, f], [b]))).toContain('已经在任')
+    await nominate(second, slate([a, f], [b]))
+    await meet(second)
+    await count(second, { [f]: 20, [a]: 2 })
+    await meet(second)
+    await count(second, { [b]: 3 })
+    await act(second, 'report')
+    await act(second, 'reply')
+    const term = await termAt(branch)
+    expect(term?.seq).toBe(1)
+    expect(term?.seats.map(({ role, memberId, source }) => [role, memberId, source])).toEqual([
+      ['书记', b, 'BY_ELECTION'],
+      ['委员', f, 'BY_ELECTION'],
+      ['委员', d, 'ELECTED'],
+      ['委员', g, 'ELECTED'],
+    ])
+    const third = await begin(branch, 0, { what: 'BY_ELECTION', deputy: true })
+    expect(await refused(third, 'nominate', slate([], [])), 'an election of nobody').toContain('请提名副书记候选人')
+  })
+
+  test('whoever is a candidate approves nothing, and a void election begins again', async () => {
+    const { branch, ids } = of(11)
+    const [cadre = ''] = ids
+    const candidate = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '赵零', memberId: cadre })
+    const election = await begin(branch, 0)
+    await act(election, 'nominate', slate([], [cadre]))
+    expect([await waiting(candidate), await waiting(town)]).toEqual([[], ['换届选举：候选人待审查']])
+    const consent = { consent: { on: today, excluded: [] } }
+    expect(await refused(election, 'consent', consent, candidate)).toMatch(/SAME_PERSON.*周丽萍|周丽萍.*SAME_PERSON/)
+    await act(election, 'consent', consent)
+    await meet(election)
+    await count(election, { [cadre]: 11 })
+    await act(election, 'report')
+    for (const step of ['reply', 'stop'])
+      expect(await refused(election, step, step === 'stop' ? { why: '不' } : {}, candidate)).toContain('SAME_PERSON')
+    expect(await act(election, 'annul', { why: '有人代投' })).toBe('NOMINATING')
+    expect(await viewOf(election)).toMatchObject({ course: { elected: [], slate: null }, sheets: [{ struck: true }] })
+    await act(election, 'stop', { why: '另行安排' })
+  })
+
+  test('a branch is merged in the middle: the election ends, and its members elect where they belong now', async () => {
+    const { branch, ids } = of(5)
+    const election = await begin(branch, 0)
+    await nominate(election, slate([], ids.slice(0, 1)))
+    const merging = decide('5人党支部', { kind: 'MERGE', into: of(11).branch.at.id })
+    await agreed(await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' }), () => town.person.call(putChange, merging))
+    await place.catchUp()
+    await doAdded(place.house, 'elections.endLapsed')
+    expect(await town.person.call(getCase, { params: { organisationId: town.at.id, caseId: election.caseId } })).toMatchObject({
+      state: 'LAPSED',
+    })
+    const twins = await begin(of(11).branch, 0)
+    expect(await refused(twins, 'nominate', slate([], ids.slice(1, 2))), 'one name, one month of joining').toContain('编入不同的党小组')
+    await act(twins, 'withdraw')
+    const next = await electSecretary(of(11).branch, town, ids[0] ?? '')
+    expect((await viewOf(next)).sheets[0]?.sitting.eligible).toBe(16)
+    expect((await termAt(of(11).branch))?.seats[0]).toMatchObject({ role: '书记', memberId: ids[0] })
+  })
+
+  test('who is appointed, and a villagers’ committee, hold no election here', async () => {
+    const county = await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' })
+    const asked = { what: 'TERM', meetOn: today, seats: 3, deputy: false }
+    for (const name of ['指挥部临时党支部', '园区党工委', '局党组']) {
+      const there = { person: county, at: place.node(name) }
+      const params = { organisationId: there.at.id }
+      expect(JSON.stringify(await county.refusal(openCase, requesting(there, asked)))).toContain('负责人由上级指定')
+      expect((await county.call(getElectionOutlook, { params })).refusal?.zh).toContain('不换届')
+      expect((await county.call(listOpenable, { params })).codes).not.toContain('election')
+    }
+    const { branch } = of(40)
+    expect(JSON.stringify(await branch.person.refusal(openCase, requesting(branch, { what: 'VILLAGE_COMMITTEE' })))).toContain(
+      '不是党内选举',
+    )
+  })
+})
+
+test('no post goes to a number that one person alone has chosen', async () => {
+  const at = '乙村党支部'
+  const [secretaryPhone, recorderPhone, outgoing, ofTown] = ['19800000071', '19800000072', '19800000073', '19800000074']
+  const said = [memberBody({ name: '岩当选', phone: secretaryPhone }), memberBody({ name: '岩组织', phone: recorderPhone })]
+  const ids = await register(at, [...said, { name: '岩委员' }, { name: '岩落选' }, { name: '岩监票' }])
+  const [winner = '', recorder = '', third = ''] = ids
+  const branch = await actingAt('BRANCH_SECRETARY', at, { name: '老书记' })
+  const renumber = ({ person }: Acting, n: number, phone: string, version: number) =>
+    person.call(putMember, {
+      params: { organisationId: branch.at.id, memberId: ids[n] ?? '' },
+      body: memberBody({ ...said[n], phone, version }),
+    })
+  // Before anything is asked for, the secretary lets himself in as the one, and whoever replies prepares to be the other.
+  await renumber(branch, 0, outgoing, 1)
+  const intruder = await place.signIn('MEMBER', at, { name: '岩当选', memberId: winner, phone: outgoing })
+  await renumber(town, 1, ofTown, 1)
+  const election = await begin(branch, 3)
+  await nominate(election, slate(ids.slice(0, 4), [winner]))
+  await meet(election)
+  await count(election, { [winner]: 5, [recorder]: 5, [third]: 5 })
+  await meet(election)
+  await count(election, { [winner]: 3 })
+  await act(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
+  expect(JSON.stringify((await viewOf(election)).advice), 'of any seat').toContain('岩组织登录用的手机号198****0074')
+  expect(await refused(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
+  await agreed(town.person, () => renumber(branch, 0, secretaryPhone, 2))
+  expect((await intruder.ask(listMyTasks)).status, 'he does not stay signed in').toBe(401)
+  expect(await refused(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('您本人改的')
+  await act(election, 'reply', { secretaryPhone })
+  expect(await postsAt(branch)).not.toContain('岩组织 RECORDER')
+  expect(await postsAt(branch)).toContain('岩当选 BRANCH_SECRETARY')
+})
+
+// The last of this file: the clock goes to the year of the vectors.
+test('the days that were worked out by hand: early and later by a year at most', async () => {
+  setClock('2028-11-01T04:00:00Z')
+  town = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  const branch = await actingAt('RECORDER', '40人党支部', { name: '白记录' })
+  const seated = of(40)
+    .ids.slice(0, 2)
+    .map((id, n) => [n === 0 ? '书记' : '委员', id] as const)
+  const refusal = async (answers: Record<string, unknown>) =>
+    JSON.stringify(await branch.person.refusal(openCase, requesting(branch, answers)))
+  const says: Record<string, string> = {
+    TOO_EARLY: '提前换届不超过1年',
+    EARLY: '$选举是提前换届',
+    ON_TIME: '从$起提醒换届.*$选举是按期换届',
+    LATE: '$选举已过届满之日',
+    granted: '本届任期延至$.*最迟到$',
+    refused: '延期不超过1年',
+  }
+  for (const [endsOn, asked, day, gives] of vectors.days) {
+    await termUntil('40人党支部', endsOn, seated)
+    const answers = asked === 'election' ? { what: 'TERM', meetOn: day, seats: 3, deputy: false } : { what: 'EXTENSION', until: day }
+    const sentence = new RegExp((says[gives] ?? expect.unreachable()).replaceAll('$', dated(day).zh))
+    if (gives === 'TOO_EARLY' || gives === 'refused') {
+      expect(await refusal({ ...answers, reason: '地震' })).toMatch(sentence)
+      continue
+    }
+    if (gives === 'EARLY') expect(await refusal(answers)).toContain('body.answers.reason')
+    const election = await askForElection(branch, town, { ...answers, reason: '地震' })
+    expect(await textOf(election, '请示')).toMatch(sentence)
+    await act(election, gives === 'granted' ? 'approve' : 'withdraw')
+    expect(await termAt(branch)).toMatchObject({ seq: 1, extendedTo: gives === 'granted' ? day : null, seats: [{}, {}] })
+  }
+})

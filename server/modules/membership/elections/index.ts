@@ -1,0 +1,27 @@
+/** Elections 换届选举: the consequences of procedures/membership/election.ts, and its papers (domain.md §1.2). */
+import { consequences } from '#modules/core/cases'
+import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
+import { handlePaper } from '#modules/portal/papers'
+import { handle, type Module } from '#platform'
+import { paperOf } from './documents.ts'
+import { presentElection, readElection } from './read.ts'
+import { outlookOf } from './request.ts'
+import { endLapsed, followEnds } from './seat.ts'
+import { ofElections } from './steps.ts'
+
+export const elections: Module = {
+  name: 'elections',
+  tables: [],
+  handlers: (services) => [
+    handle(getElectionOutlook, (ctx, { node }) => outlookOf(ctx, node)),
+    handle(getElection, async (ctx, { node, params, query }) =>
+      presentElection(ctx, await readElection(ctx, services, node, params.caseId), query.on),
+    ),
+    handlePaper(getElectionPaper, async (ctx, { node, params, query }) =>
+      paperOf(ctx, await readElection(ctx, services, node, params.caseId), query.paper),
+    ),
+  ],
+  provides: () => void consequences.set('election', ofElections),
+  projections: [followEnds],
+  jobs: (services) => [endLapsed(services)],
+}

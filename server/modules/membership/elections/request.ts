@@ -1,0 +1,116 @@
+/** 请示: who may ask for an election, and for which. */
+import { findTerm, whyNoElection } from '#modules/directory/organisations'
+import { cannot, type Context, inTurn, type Node, type Sentence, sql, wrong } from '#platform'
+import { committeeAdvice, dayOf, electionTiming, extensionOf, leastCandidates, type Plan, type When } from '#rules'
+import type { Outlook, Request, Said } from './history.ts'
+import { electableOn } from './people.ts'
+
+const say = (zh: string, en: string): Sentence => ({ zh, en })
+const at = (key: string, { zh, en }: Sentence) => wrong('INVALID', `body.answers.${key}`, zh, en)
+
+/** Seats that make a committee. */
+const isOfCommittee = ({ role }: { role: string }) => role !== '书记' && role !== '副书记'
+
+export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
+  const today = dayOf(ctx.now)
+  const [term, running, { ids }] = await Promise.all([
+    findTerm(ctx, node.id, today),
+    ctx.find(
+      sql<{ id: string }>`select id from cases.case where received_by = ${node.id} and closed_on is null and procedure = 'election'`,
+    ),
+    whyNoElection(node) === undefined ? electableOn(ctx, node, today) : { ids: [] },
+  ])
+  const seats = term?.seats ?? []
+  const isBranch = node.kind !== 'GENERAL_BRANCH' && node.kind !== 'GRASSROOTS_COMMITTEE'
+  const hasCommittee = seats.some(isOfCommittee)
+  const needsCommittee = !isBranch || committeeAdvice(ids.length, { on: today, at: node.county }).usual > 0
+  return {
+    county: node.county,
+    refusal: whyNoElection(node) ?? null,
+    runningId: running?.id ?? null,
+    term: term && { seq: term.seq, nominalEndOn: term.nominalEndOn, extendedTo: term.extendedTo },
+    isFree: term === null || seats.length === 0 || (needsCommittee && !hasCommittee),
+    full: ids.length,
+    isBranch,
+    led: {
+      seats: hasCommittee ? new Set(seats.map(({ memberId }) => memberId)).size : 0,
+      secretary: seats.some(({ role }) => role === '书记'),
+      deputy: seats.some(({ role }) => role === '副书记'),
+    },
+  }
+}
+
+/** What the first entry keeps beside the answers. @throws DomainError WRONG_STATE, INVALID with the question */
+export async function noteRequest(ctx: Context, node: Node, request: Request): Promise<Said['open']['noted']> {
+  await inTurn(ctx, `election ${node.id}`)
+  const outlook = await outlookOf(ctx, node)
+  const { refusal, runningId, term, full, isFree, isBranch, led } = outlook
+  const when = { on: dayOf(ctx.now), at: node.county }
+  if (refusal !== null) throw cannot('WRONG_STATE', refusal.zh, refusal.en)
+  if (runningId !== null)
+    throw cannot('WRONG_STATE', '已经有一件换届选举在办，请先把它办完或撤回。', 'An election is under way; finish or withdraw it first.')
+  if (request.what !== 'TERM' && term === null)
+    throw at('what', say('还没有登记过班子，请办换届。', 'No term is on record; elect for a new term.'))
+  const seats = request.what === 'BY_ELECTION' ? ((await findTerm(ctx, node.id, when.on))?.seats ?? []) : []
+  const plan: Plan = {
+    members: request.seats ?? 0,
+    secretary: request.what === 'TERM' || (request.what === 'BY_ELECTION' && !led.secretary),
+    deputy: request.deputy === true,
+    staying: led.seats + (request.seats ?? 0) > 0 ? [...new Set(seats.map(({ memberId }) => memberId))] : [],
+    leader: seats.find(({ role }) => role === '书记')?.memberId ?? null,
+  }
+  if (request.what === 'EXTENSION') refuseExtension(outlook, request, when)
+  else refusePlan(outlook, request, plan, when)
+  return { plan, term, full, isFree, isBranch, names: Object.fromEntries(seats.map(({ memberId, name }) => [memberId, name])) }
+}
+
+const giveReason = say('提前或延期换届，请写明原因。', 'Give the reason for an early election or an extension.')
+
+function refuseExtension({ term }: Outlook, { until = '', reason }: Request, when: When): void {
+  const extension = term && extensionOf(term, until, when)
+  if (extension?.met === false) throw at('until', extension.sentence)
+  if (reason === undefined) throw at('reason', giveReason)
+}
+
+function refusePlan({ term, full, isFree, isBranch, led }: Outlook, { what, meetOn = '', reason }: Request, plan: Plan, when: When): void {
+  const timing = what === 'TERM' && term !== null && !isFree ? electionTiming(term, meetOn, when) : undefined
+  if (timing?.is === 'TOO_EARLY') throw at('meetOn', timing.sentence)
+  if (timing?.is === 'EARLY' && reason === undefined) throw at('reason', giveReason)
+  if (what === 'BY_ELECTION' && plan.deputy && led.deputy) throw at('deputy', say('副书记还在任，不用补选。', 'The deputy is in office.'))
+  if (plan.members === 0 && !plan.secretary && !plan.deputy)
+    throw at('seats', say('书记还在任。请写补选几名委员。', 'The secretary is in office; say how many members are elected.'))
+  const size = plan.members + plan.staying.length
+  const { fewest, hardMax } = committeeAdvice(full, when)
+  if (size < fewest && (plan.members > 0 || (what === 'TERM' && !isBranch)))
+    throw at('seats', say(`委员会至少${fewest}人，这样只有${size}人。`, `A committee has ${fewest} members at least; this makes ${size}.`))
+  if (isBranch && size > hardMax)
+    throw at(
+      'seats',
+      say(
+        `支部委员会不超过${hardMax}人，这样有${size}人。`,
+        `The committee of a branch has ${hardMax} members at most; this makes ${size}.`,
+      ),
+    )
+  const { need, sentence } = leastCandidates(plan.members, when)
+  if (plan.members > 0 && need >= full)
+    throw at(
+      'seats',
+      say(
+        `有被选举权的党员只有${full}人，还要留出监票人，请少选几名。${sentence.zh}`,
+        `Only ${full} can be elected, and one must watch the count: elect fewer. ${sentence.en}`,
+      ),
+    )
+}
+
+/** What the rules say of a request, for whoever answers it. */
+export function adviceOn(
+  { what, meetOn = '', until = '', noted: { term, full, isFree, isBranch, plan } }: Said['open'],
+  when: When,
+): Sentence[] {
+  if (what === 'EXTENSION') return term === null ? [] : [extensionOf(term, until, when).sentence]
+  return [
+    ...(what === 'TERM' && term !== null && !isFree ? [electionTiming(term, meetOn, when).sentence] : []),
+    ...(isBranch ? [committeeAdvice(full, when).sentence] : []),
+    ...(plan.members > 0 ? [leastCandidates(plan.members, when).sentence] : []),
+  ]
+}

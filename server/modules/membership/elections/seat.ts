@@ -1,0 +1,150 @@
+/** What the superior's answer does: the term, its seats and the posts on the platform, in the transaction of the reply. */
+import { type EntryRow, moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { isCommittee } from '#contract/roles'
+import { listRenumbered, phoneOf } from '#modules/directory/members'
+import { findTerm, getOrganisation, type SeatHeld, seatElected, type TermHeld, termYears } from '#modules/directory/organisations'
+import {
+  accountsOf,
+  addJob,
+  type Context,
+  type Job,
+  type Node,
+  type Projection,
+  type Sentence,
+  type Services,
+  sql,
+  tell,
+  wrong,
+} from '#platform'
+import { type Answers, stateOf } from '#procedures'
+import { addYears, type Course } from '#rules'
+import { courseIn, namesIn, requestOf, saidLast, type Story, whenOf } from './history.ts'
+import { organisationOf } from './people.ts'
+
+/** One seat for each who was elected, from the day of their election: the secretary first, then the deputy. */
+export function seatsIn(story: Story, { elected }: Course): SeatHeld[] {
+  const [names, duties] = [namesIn(story), saidLast(story, 'report')?.duties ?? []]
+  const source = requestOf(story).what === 'TERM' ? 'ELECTED' : 'BY_ELECTION'
+  const inOrder = (['SECRETARY', 'DEPUTY', 'MEMBER'] as const).flatMap((office) => elected.filter((one) => one.office === office))
+  return inOrder
+    .filter(({ memberId }, n) => inOrder.findIndex((one) => one.memberId === memberId) === n)
+    .map(({ office, memberId, on }) => {
+      const duty = duties.find((one) => one.memberId === memberId)?.role ?? '委员'
+      const role = office === 'SECRETARY' ? '书记' : office === 'DEPUTY' ? '副书记' : duty
+      return { role, memberId, name: names[memberId] ?? '', from: on, until: null, source }
+    })
+}
+
+/** The seats that come with a post, and the answer of the reply that holds the number for it. */
+const numberFor: Readonly<Record<string, string>> = { 书记: 'secretaryPhone', 组织委员: 'recorderPhone' }
+
+/** Whom whoever replies asks for their numbers. */
+export const toAskFor = (node: Node, whole: Whole): Sentence[] =>
+  seatsIn(whole, courseIn(whole))
+    .filter(({ role }) => !isCommittee(node) && role in numberFor)
+    .map(({ name }) => ({
+      zh: `请向${name}本人问手机号，批复时填上，岗位就给这个号码；不要照抄名册。不填，岗位以后由安全管理员授予。`,
+      en: `Ask ${name} in person for their number, not the roster, and give it with the reply: the post goes to it. Without it, the security administrator gives the post later.`,
+    }))
+
+/** Every seat confirms records, with a post or without: whoever replies is told of numbers that one person alone has changed. */
+export async function toBewareOf(ctx: Context, whole: Whole): Promise<Sentence[]> {
+  const seated = seatsIn(whole, courseIn(whole)).map(({ memberId }) => memberId)
+  return (await listRenumbered(ctx, seated)).map(({ name, phoneMasked }) => ({
+    zh: `${name}登录用的手机号${phoneMasked}由一个人改过，没有人核对。批复前请向本人核对；不对就退回，请支部改正。`,
+    en: `One person alone changed the number with which ${name} signs in, ${phoneMasked}. Ask them before you reply; if it is wrong, send it back to be corrected.`,
+  }))
+}
+
+/**
+ * Whose number two people have given: one wrote it into the file, and whoever replies has heard it from the member.
+ * @throws DomainError INVALID where the two differ, or are one person
+ */
+async function vouchedFor(ctx: Context, { identity, secrets }: Services, seats: readonly SeatHeld[], said: Answers): Promise<string[]> {
+  const vouched: string[] = []
+  for (const { role, memberId, name } of seats) {
+    const heard = said[numberFor[role] ?? '']
+    if (typeof heard !== 'string') continue
+    const amiss = (zh: string, en: string) => wrong('INVALID', `body.answers.${numberFor[role]}`, zh, en)
+    const [accountId, file] = [(await accountsOf(ctx, [memberId])).get(memberId), await phoneOf(ctx, secrets, memberId)]
+    if (heard.replaceAll(/\D/g, '') !== (accountId === undefined ? file.phone : await identity.phoneOf(ctx, accountId)))
+      throw amiss(
+        `${name}登记的不是这个号码。请再问一遍；没有问错，就请支部先改正党员信息里的手机号，或者空着不填。`,
+        `${name} is on record with another number. Ask again; if it is right, have the branch correct the record first, or leave this empty.`,
+      )
+    if (file.phoneBy === ctx.account.id)
+      throw amiss(
+        `${name}的号码是您本人改的，要由另一个人核对：请同事来批复，或者空着不填。`,
+        `You changed the number of ${name} yourself, so another person checks it: let a colleague reply, or leave this empty.`,
+      )
+    vouched.push(memberId)
+  }
+  return vouched
+}
+
+/** A new term begins on the day of its first election. */
+export async function newTermOf(ctx: Context, node: Node, story: Story): Promise<TermHeld> {
+  const course = courseIn(story)
+  const { kind, sector } = await getOrganisation(ctx, node.id)
+  const [startOn = story.openedOn] = course.elected.map(({ on }) => on).toSorted()
+  const nominalEndOn = addYears(startOn, termYears(kind, sector, whenOf(story)))
+  return { seq: (requestOf(story).noted.term?.seq ?? 0) + 1, startOn, nominalEndOn, extendedTo: null, seats: seatsIn(story, course) }
+}
+
+async function termAfter(ctx: Context, node: Node, whole: Whole, today: string): Promise<TermHeld> {
+  const { what, until = null } = requestOf(whole)
+  const current = await findTerm(ctx, node.id, today)
+  if (what === 'TERM' || current === null) return newTermOf(ctx, node, whole)
+  if (what === 'EXTENSION') return { ...current, extendedTo: until }
+  const seats = seatsIn(whole, courseIn(whole))
+  return { ...current, seats: [...seats, ...current.seats.filter((seat) => !seats.some(({ memberId }) => memberId === seat.memberId))] }
+}
+
+export async function follow(ctx: Context, services: Services, whole: Whole, [entry]: readonly EntryRow[]): Promise<void> {
+  if (entry?.step === 'decline') return tellWhoLeft(ctx, whole, entry)
+  if (entry === undefined || !['SEATED', 'EXTENDED'].includes(stateOf(whole.life))) return
+  const node = await organisationOf(ctx, whole)
+  const { documentNo = whole.number } = entry.answers as { documentNo?: string }
+  const term = await termAfter(ctx, node, whole, entry.on)
+  const vouched = await vouchedFor(ctx, services, term.seats, entry.answers)
+  await seatElected(ctx, services, node, { id: entry.id, documentNo, term, vouched })
+}
+
+/** Nobody is written out of an election without hearing of it. */
+async function tellWhoLeft(ctx: Context, whole: Whole, { id }: EntryRow): Promise<void> {
+  const leaving = saidLast(whole, 'decline')?.leaving
+  if (leaving?.reason !== 'REFUSES') return
+  const superior = whole.offices.get('superior')?.name ?? ''
+  await tell(ctx, [...(await accountsOf(ctx, [leaving.memberId])).values()], {
+    kind: 'elections.left',
+    title: { zh: '已记下：您退出这次选举', en: 'It was noted that you drop out of the election' },
+    body: {
+      zh: `由${ctx.account.name}记下。不是您的意思，请马上找${superior}。`,
+      en: `Noted by ${ctx.account.name}. If that is not your will, turn to ${superior} at once.`,
+    },
+    because: { zh: '您是候选人或当选人。', en: 'You were a candidate, or were elected.' },
+    href: '/me',
+    once: `elections.left:${id}`,
+  })
+}
+
+/** An election ends with its organisation: its members elect where they belong now. */
+export const endLapsed = (services: Services): Job => ({
+  name: 'elections.endLapsed',
+  async steps(within) {
+    await within(async (ctx) => {
+      const lapsed = await ctx.query(sql<{ county: string; id: string }>`
+        select k.county, k.id from organisations.organisation o join cases.case k on k.received_by = o.id
+        where o.dissolved_on is not null and k.closed_on is null and k.procedure = 'election'`)
+      for (const { county, id } of lapsed)
+        await moveByItself(ctx, services, await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true), 'lapse')
+    })
+  },
+})
+
+export const followEnds: Projection = {
+  name: 'elections.followEnds',
+  listens: ['organisations.organisation.merged', 'organisations.organisation.dissolved'],
+  apply: (ctx) => addJob(ctx, 'elections.endLapsed', {}, { key: 'elections.endLapsed' }),
+  async reset() {},
+}

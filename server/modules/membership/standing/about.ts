@@ -1,0 +1,127 @@
+/** What both procedures ask: whom a case is about, and what the branch has voted. */
+import type { Whole } from '#modules/core/cases'
+import { passedSince } from '#modules/party-life/meetings'
+import { holdsMembers, listEver, readStanding, type StandingNow } from '#modules/directory/members'
+import { cannot, type Context, DomainError, inTurn, type Node, type Sentence, sql, wrong } from '#platform'
+import { type Answers, isSentence, type Member } from '#procedures'
+import { addMonths, dated, isAgainst, namedIn } from '#rules'
+
+export const memberIn = (answers: Answers): Member => answers['member'] as Member
+
+/** A temporary branch disposes of nobody. Source: ORG-TEMP-LIMITS. */
+export const isOffered = async (_ctx: Context, { kind }: Node): Promise<boolean> => holdsMembers(kind) && kind !== 'TEMP_BRANCH'
+
+/**
+ * The member of a case that is about to be opened. One of its kind at a time, so that two do not overtake each other.
+ * @throws DomainError KIND_NOT_APPLICABLE, NOT_ON_ROSTER, WRONG_STATE
+ */
+export async function subjectOfNew(ctx: Context, branch: Node | null, procedure: string, said: Answers): Promise<StandingNow> {
+  if (branch === null || !(await isOffered(ctx, branch)))
+    throw cannot(
+      'KIND_NOT_APPLICABLE',
+      '请在党员所在的党支部办理；临时党支部不办这件事。',
+      'Do this at the branch of the member; a temporary one does not.',
+    )
+  const { memberId, name } = memberIn(said)
+  await inTurn(ctx, `${procedure} ${memberId}`)
+  const member = await readStanding(ctx, branch.county, memberId)
+  if (member?.organisationId !== branch.id) throw new DomainError('NOT_ON_ROSTER')
+  // A death waits for nothing else.
+  const other =
+    said['what'] === 'DIED'
+      ? undefined
+      : await ctx.find(sql<{ number: string }>`select k.number ${openAbout(branch.county, [procedure], memberId)}`)
+  if (other === undefined) return member
+  const end = other.number.slice(-4)
+  const zh = `${name}还有一件没有办完（尾号${end}），请先办完或撤回。`
+  throw wrong('WRONG_STATE', 'body.answers.member', zh, `One about ${name} is still open (…${end}). Finish or withdraw it first.`)
+}
+
+/** SQL: from and where of the open cases `k` of these kinds about a member. */
+export const openAbout = (county: string, procedures: readonly string[], memberId: unknown) => sql`
+  from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
+  where k.county = ${county} and c.member_id = ${memberId} and k.procedure = any(${procedures}::text[]) and k.closed_on is null`
+
+/** Nobody moves away from what is being decided about them. It is not told what that is. @throws DomainError WRONG_STATE */
+export async function refuseUndecided(ctx: Context, county: string, memberId: string): Promise<void> {
+  const open = await ctx.find(sql<{ end: string }>`
+    select right(k.number, 4) as "end" ${openAbout(county, ['standing', 'disposition'], memberId)} limit 1`)
+  if (open === undefined) return
+  throw cannot(
+    'WRONG_STATE',
+    `这位党员在原支部还有一件党务没有办完（尾号${open.end}），请转出党委先办完或终止，再转接。`,
+    `A matter about this member is still open at their branch (…${open.end}). The sending committee finishes or ends it before they move.`,
+  )
+}
+
+/** The member of a case as they stand now; after a merger or a split that is in another branch. @throws DomainError WRONG_STATE out of the caller's reach */
+export async function subjectOf(ctx: Context, { county, life }: Whole): Promise<StandingNow> {
+  const { memberId, name } = memberIn(life.answers)
+  const member = await readStanding(ctx, county, memberId)
+  if (member !== undefined) return member
+  throw cannot('WRONG_STATE', `${name}已经不在这个支部，请交给上级党委办理。`, `${name} has left this branch. Hand this to the committee.`)
+}
+
+/** A meeting that was held before the case was written down counts, within so many months. */
+export const monthsBack = 3
+
+/** What a title says of each measure. Whoever is asked to resign has not wished it: that takes a hearing and the department. */
+const measures = {
+  MEND: (name: string) => [`对${name}限期改正`, /限期改正(?!.*(退党|除名))/],
+  RESIGN: (name: string) => [`同意${name}退党`, /^[^劝]*退党(?!.*除名)/],
+  PERSUADE: (name: string) => [`劝${name}退党`, /劝.*退党(?!.*除名)/],
+  REMOVE: (name: string) => [`对${name}予以除名`, /除名/],
+} satisfies Record<string, (name: string) => [usual: string, words: RegExp]>
+export type Measure = keyof typeof measures
+
+const cited = ({ heldOn, title }: { heldOn: string; title: string }) => `${dated(heldOn).zh}支部党员大会通过“${title}”`
+
+/**
+ * What a confirmed meeting of all members has passed last about them, in a sentence: it is not typed again. Its title names nobody else, and where there is a
+ * namesake it has the end of the number of the case.
+ * @param since the first day on which it could be voted
+ * @throws DomainError WRONG_STATE
+ */
+export async function voteOn(
+  ctx: Context,
+  { county, organisationId, life, number }: Whole,
+  measure: Measure,
+  since: string,
+): Promise<Sentence> {
+  const { memberId, name } = memberIn(life.answers)
+  const others = (await listEver(ctx, county, [organisationId ?? ''])).flatMap((one) => (one.memberId === memberId ? [] : [one.name]))
+  const tag = others.includes(name) ? `编号${number.slice(-4)}` : ''
+  const [usual, words] = measures[measure](tag === '' ? name : `${name}（${tag}）`)
+  const vote = (await passedSince(ctx, county, organisationId ?? '', since)).findLast(
+    ({ title }) => namedIn(title, [name, ...others]).join() === name && title.includes(tag) && words.test(title),
+  )
+  if (vote !== undefined && !isAgainst(vote.title))
+    return {
+      zh: `${cited(vote)}：应到会有表决权${vote.eligible}人，实到${vote.present}人，赞成${vote.agree}人`,
+      en: `On ${dated(vote.heldOn).en} the members passed “${vote.title}”: ${vote.eligible} with a vote, ${vote.present} present, ${vote.agree} in favour`,
+    }
+  const day = dated(since)
+  throw cannot(
+    'WRONG_STATE',
+    `${day.zh}以来，还没有已确认的党员大会通过这件事。请在会议记录里记一项决议，一人一项，标题写“${usual}”，确认记录后再来。`,
+    `Since ${day.en} no confirmed meeting of all members has passed this. Record a resolution about this person alone with the title “${usual}”, have the record confirmed, and come back.`,
+  )
+}
+
+/** A record can be corrected after it was confirmed, so the vote is looked at again before anything follows from it. @throws DomainError WRONG_STATE */
+export async function mustStillHold(ctx: Context, { county, organisationId, life, openedOn }: Whole): Promise<void> {
+  const said = life.answers['vote']
+  const vote = isSentence(said) ? said.zh : said
+  if (typeof vote !== 'string') return
+  const passed = await passedSince(ctx, county, organisationId ?? '', addMonths(openedOn, -monthsBack))
+  if (passed.some((one) => vote.startsWith(cited(one)))) return
+  throw cannot(
+    'WRONG_STATE',
+    '会议记录更正以后，这项决议没有通过。这件不能再办，请撤回或不予批准。',
+    'The record of the meeting was corrected, and the resolution did not pass. This cannot go on: withdraw or refuse it.',
+  )
+}
+
+/** By which the ledger names the paper of a case. */
+export const paperOf = ({ defined, number, rows }: Whole): string =>
+  `${defined.states[rows.at(-1)?.state ?? '']?.paper?.zh ?? ''} ${number}`

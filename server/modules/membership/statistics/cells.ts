@@ -1,0 +1,134 @@
+/** The national items as people write them into a sheet, as they are kept, and as they are shown. */
+import { educations, ethnicities } from '#contract/codes'
+import { genders, memberships, stages } from '#contract/directory/members'
+import { type NationalItem, nationalItems } from '#contract/membership/national'
+import { type Vocabulary, vocabulary } from '#contract/vocabulary'
+import { type Sentence, wrong } from '#platform'
+import { dayIn, narrow } from '#procedures'
+import { checkIdentityNumber, isDay, maskIdentity, maskPhone } from '#rules'
+
+/** Codes, days as YYYY-MM-DD, '' for nothing. */
+export type Values = Record<NationalItem, string>
+
+export interface SheetRow {
+  line: number
+  /** Of the items that have a column; what cannot be read stands as it was written. */
+  values: Partial<Values>
+  unread: NationalItem[]
+}
+
+const yesNo = vocabulary({ yes: { zh: '是', en: 'Yes' }, no: { zh: '否', en: 'No' } })
+
+const coded: Partial<Record<NationalItem, Vocabulary>> = {
+  gender: genders,
+  ethnicity: ethnicities,
+  education: educations,
+  stage: stages,
+  membership: memberships,
+  isLost: yesNo,
+  isAway: yesNo,
+}
+
+/** Words of everyday use, and names that peoples had in older lists. */
+const otherWords: Partial<Record<NationalItem, Readonly<Record<string, string>>>> = {
+  gender: { 男性: '1', 女性: '2' },
+  ethnicity: { 崩龙: '46', 毛难: '36', 僮: '08', 佧佤: '21' },
+  education: {
+    博士: '11',
+    硕士: '14',
+    研究生: '14',
+    大学: '21',
+    本科: '21',
+    大专: '31',
+    专科: '31',
+    中专: '41',
+    职高: '44',
+    技校: '47',
+    高中: '61',
+    文盲: '90',
+  },
+  stage: { 正式: 'FULL', 中共党员: 'FULL', 预备: 'PROBATIONARY', 中共预备党员: 'PROBATIONARY' },
+  isLost: { 1: 'yes', 0: 'no' },
+  isAway: { 1: 'yes', 0: 'no' },
+}
+
+export const days: ReadonlySet<NationalItem> = new Set(['bornOn', 'joinedOn', 'fullMemberOn', 'lostContactSince'] as const)
+
+/** 彝族, 彝, 07, 7 and “07 彝族” say the same. */
+function codeIn(item: NationalItem, codes: Vocabulary, text: string): string | undefined {
+  const [, digits = '', word = ''] = /^(\d*)[-.、:|]?(.*)$/.exec(narrow(text)) ?? []
+  const bare = (said: string) => said.replace(/(族|毕业)$/, '').toLowerCase()
+  const others = new Map(Object.entries(otherWords[item] ?? {}))
+  if (word !== '')
+    return (
+      codes.find((code) => [codes.words[code]?.zh, codes.words[code]?.en].some((said = '') => bare(narrow(said)) === bare(word))) ??
+      others.get(bare(word))
+    )
+  // The second digit of an education says whether it was finished.
+  if (item === 'education' && /^[1-9]\d$/.test(digits)) return digits
+  return [digits, `0${digits}`].find((code) => codes.includes(code)) ?? others.get(digits)
+}
+
+/** How people say that there is no such day or number. */
+const nothing = /^(无|暂无|没有|n\/a|[-—–/\\]+)$/i
+
+/** Undefined: it cannot be read. */
+export function valueIn(item: NationalItem, text: string): string | undefined {
+  if (text === '') return ''
+  const codes = coded[item]
+  if (codes !== undefined) return codeIn(item, codes, text)
+  if ((days.has(item) || item === 'phone' || item === 'landline') && nothing.test(narrow(text))) return ''
+  // Excel drops the nought of an area code.
+  if (item === 'landline') return /^(?![48]00)(10\d{8}|[2-9]\d{9,10})$/.test(text) ? `0${text}` : text
+  if (days.has(item)) return [dayIn(text)].find(isDay)
+  if (item === 'identityNumber') return narrow(text).replace(/^'/, '').toUpperCase()
+  if (item === 'phone') return /^(?:\+?86)?(1\d\d[\d*]{4}\d{4})$/.exec(narrow(text).replaceAll('-', ''))?.[1]
+  // Names of two characters are often spaced out to stand below those of three.
+  return item === 'name' ? text.normalize('NFC').replaceAll(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, '') : text
+}
+
+/** @throws DomainError INVALID when nobody can be told by its columns */
+export function readSheet({
+  items,
+  rows,
+}: {
+  items: readonly NationalItem[]
+  rows: readonly { line: number; cells: string }[]
+}): SheetRow[] {
+  if (!items.includes('name') || !items.includes('identityNumber'))
+    throw wrong('INVALID', 'body.items', '表格要有“姓名”和“公民身份号码”两列', 'the sheet needs columns for name and identity number')
+  return rows.map(({ line, cells }) => {
+    const texts = cells.split('\t').map((text) => text.trim())
+    const read = items.map((item, n) => ({ item, text: texts[n] ?? '', value: valueIn(item, texts[n] ?? '') }))
+    return {
+      line,
+      values: Object.fromEntries(read.map(({ item, text, value }) => [item, value ?? text])),
+      unread: read.flatMap(({ item, value }) => (value === undefined ? [item] : [])),
+    }
+  })
+}
+
+/** Why nobody new is taken in under this number. Excel keeps 15 digits of a number, and one in eleven that end in its zeros passes the check. */
+export function numberAmiss(number: string): Sentence | undefined {
+  if (/E\+?\d+$|^\d{15}000$/.test(number))
+    return {
+      zh: '身份证号的后三位被Excel改掉了。请把这一列设为“文本”再重新录入；号码确实以000结尾的，请在“党员”里登记。',
+      en: 'Excel has spoilt the last three digits of the identity number. Make the column text and enter it again; if it does end in 000, register the member by hand.',
+    }
+  if (number.includes('*')) return { zh: '身份证号不完整，请填完整的18位。', en: 'The identity number is masked; enter all 18 characters.' }
+  const verdict = checkIdentityNumber(number)
+  return verdict.ok ? undefined : verdict.reason
+}
+
+/** In words, numbers masked. */
+export function shown(item: NationalItem, value: string): Sentence {
+  const codes = coded[item]
+  if (codes?.includes(value) === true) return codes.words[value] ?? { zh: value, en: value }
+  const text = item === 'identityNumber' && !value.includes('E+') ? maskIdentity(value) : item === 'phone' ? maskPhone(value) : value
+  return { zh: text, en: text }
+}
+
+export const namesOf = (items: readonly NationalItem[]): Sentence => ({
+  zh: items.map((item) => nationalItems.words[item].zh).join('、'),
+  en: items.map((item) => nationalItems.words[item].en).join(', '),
+})

@@ -1,0 +1,168 @@
+/** 名册核对: the uploaded national roster beside the records as they are at this moment. Nothing else reads it, so no difference holds up any work. */
+import { differenceKinds, type listDifferences, type putNationalRoster, type takeItem } from '#contract/membership/national'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import { nameOf } from '#modules/directory/organisations'
+import { cannot, type Context, DomainError, type Node, put, Scope, type Sentence, type Services, sql, wrongCursor } from '#platform'
+import { dayOf } from '#rules'
+import { numberAmiss, readSheet, type SheetRow, shown } from './cells.ts'
+import { branchOf, canTake, differingItems, listBranches, listFiles, type Match, matcher, type MemberFile, writeFile } from './files.ts'
+
+type Differences = ReturnsOf<typeof listDifferences>
+type Difference = Differences['items'][number]
+
+export async function drop(ctx: Context, node: Node): Promise<void> {
+  await ctx.query(sql`delete from statistics.national where ${new Scope(node.path).covers(sql`path`)}`)
+}
+
+/** Each row is kept at the branch of its member, or else at the one it names, so that a secretary sees their part of what the committee uploaded. */
+export async function upload(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putNationalRoster>): Promise<void> {
+  const rows = readSheet(sheet)
+  const [match, branches] = [matcher(await listFiles(ctx, services, node)), await listBranches(ctx, node)]
+  const places = new Map([...branches, node].map((place) => [place.id, place]))
+  const byPlace = Map.groupBy(
+    rows,
+    (row) => places.get(match(row).file?.branch.id ?? branchOf(branches, node, row)?.id ?? '')?.id ?? node.id,
+  )
+  const parts = [...places.values()].map(({ county, id, path }) => {
+    const rowsSealed = services.secrets.seal(JSON.stringify(byPlace.get(id) ?? []))
+    return { county, organisationId: id, path, rowsSealed, onDay: dayOf(ctx.now), byName: ctx.account.name }
+  })
+  await drop(ctx, node)
+  await ctx.query(put('statistics.national', ['county', 'organisationId'], parts))
+  ctx.happened('statistics.national.uploaded', node, node.id, { rows: rows.length })
+}
+
+type Uploaded = SheetRow & Match & Pick<Difference, 'organisationId' | 'organisationName'>
+
+async function readBoth(ctx: Context, services: Services, node: Node) {
+  const parts = await ctx.query(sql<{ organisationId: string; organisationName: string; sealed: Buffer; on: string; byName: string }>`
+    select n.organisation_id, ${nameOf(sql`n.organisation_id`)} as organisation_name, n.rows_sealed as sealed, n.on_day as "on", n.by_name
+    from statistics.national n where ${new Scope(node.path).covers(sql`n.path`)} order by n.on_day, n.path`)
+  const files = parts.length === 0 ? [] : await listFiles(ctx, services, node)
+  const match = matcher(files)
+  const rows = parts.flatMap(({ sealed, organisationId, organisationName }) =>
+    (JSON.parse(services.secrets.open(sealed)) as SheetRow[]).map((row): Uploaded => ({
+      ...row,
+      ...match(row),
+      organisationId,
+      organisationName,
+    })),
+  )
+  return { parts, files, rows }
+}
+
+const notes = {
+  twice: { zh: '全国系统的名册里这个人出现了两次。', en: 'The national roster lists this person twice.' },
+  alike: {
+    zh: '本平台有同名同生日的人，但不能凭身份证号认定是同一个人，请对照身份证核对。',
+    en: 'Somebody here has the same name and birthday, but the number does not say that they are the same. Compare the identity card.',
+  },
+  there: {
+    zh: '是本支部党员的，请登记或导入；已经转走或出党的，请到全国系统里办理。',
+    en: 'If they belong here, register or import them; if they have left, put the national system right.',
+  },
+  here: {
+    zh: '请到全国系统里补上。这里的会议、党费照常办理。',
+    en: 'Add them to the national system. Meetings and dues go on here as usual.',
+  },
+} satisfies Record<string, Sentence>
+
+const ofFile = ({ id, values, branch }: MemberFile) => ({
+  key: id,
+  memberId: id,
+  name: values.name,
+  identityMasked: shown('identityNumber', values.identityNumber).zh,
+  organisationId: branch.id,
+  organisationName: branch.name,
+})
+
+function differs(file: MemberFile, row: Uploaded, note: Sentence | null): Difference {
+  const fields = differingItems(file, row).map((item) => ({
+    item,
+    here: shown(item, file.values[item]),
+    there: shown(item, row.values[item] ?? ''),
+    canTake: row.file === file && canTake(row, item),
+  }))
+  return { ...ofFile(file), kind: 'DIFFERS', line: row.line, note, fields }
+}
+
+function onlyThere(
+  { line, values: { name = '', identityNumber = '' }, organisationId, organisationName }: Uploaded,
+  note: Sentence,
+): Difference {
+  const identityMasked = shown('identityNumber', identityNumber).zh
+  return {
+    key: `${organisationId}.${line}`,
+    kind: 'ONLY_THERE',
+    memberId: null,
+    name,
+    identityMasked,
+    organisationId,
+    organisationName,
+    line,
+    note,
+    fields: [],
+  }
+}
+
+/** A row without a usable number stands beside the only one of that name and birthday, unless another row is theirs; nothing is taken from it. */
+function compare(rows: readonly Uploaded[], listed: readonly MemberFile[]): Difference[] {
+  const met = new Set<MemberFile>()
+  const compared = [...rows.filter(({ file }) => file), ...rows.filter(({ file }) => !file)].map((row) => {
+    const amiss = row.file === undefined ? numberAmiss(row.values.identityNumber ?? '') : undefined
+    const file = row.file ?? (amiss !== undefined && row.alike.length === 1 ? row.alike[0] : undefined)
+    if (file === undefined || met.has(file))
+      return onlyThere(row, row.file ? notes.twice : row.alike.length > 0 ? notes.alike : notes.there)
+    met.add(file)
+    return differs(file, row, amiss ?? null)
+  })
+  const onlyHere = listed.filter((file) => !met.has(file))
+  return [
+    ...compared,
+    ...onlyHere.map((file): Difference => ({ ...ofFile(file), kind: 'ONLY_HERE', line: null, note: notes.here, fields: [] })),
+  ]
+}
+
+/** @throws DomainError TOO_MANY_RECORDS */
+export async function list(ctx: Context, services: Services, node: Node, query: QueryOf<typeof listDifferences>): Promise<Differences> {
+  const { kind, limit, cursor = '0' } = query
+  if (!/^\d{1,6}$/.test(cursor)) throw wrongCursor()
+  const { parts, files, rows } = await readBoth(ctx, services, node)
+  // Of a branch for which nothing was uploaded, nobody is missing there.
+  const covered = new Set(parts.map(({ organisationId }) => organisationId))
+  const all = compare(
+    rows,
+    files.filter(({ isListed, branch }) => isListed && covered.has(branch.id)),
+  )
+  const ofKind = (wanted: Difference['kind']) => all.filter((one) => one.kind === wanted && (wanted !== 'DIFFERS' || one.fields.length > 0))
+  const chosen = (kind === undefined ? differenceKinds : [kind]).flatMap(ofKind)
+  const end = Number(cursor) + limit
+  const [oldest] = parts
+  return {
+    items: chosen.slice(Number(cursor), end),
+    next: end < chosen.length ? String(end) : null,
+    uploaded: oldest === undefined ? null : { on: oldest.on, byName: oldest.byName },
+    same: all.length - differenceKinds.flatMap(ofKind).length,
+    counts: { DIFFERS: ofKind('DIFFERS').length, ONLY_HERE: ofKind('ONLY_HERE').length, ONLY_THERE: ofKind('ONLY_THERE').length },
+  }
+}
+
+/** Twice is once. @throws DomainError NOT_FOUND, STALE_VERSION, and whatever changing a member is refused for, AGREEMENT_NEEDED too */
+export async function take(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  memberId: string,
+  { item, there }: BodyOf<typeof takeItem>,
+): Promise<void> {
+  const row = (await readBoth(ctx, services, node)).rows.find(({ file }) => file?.id === memberId)
+  const [file, value] = [row?.file, row?.values[item]]
+  if (row === undefined || file === undefined) throw new DomainError('NOT_FOUND')
+  if (value === undefined || !canTake(row, item) || shown(item, value).zh !== there)
+    throw cannot(
+      'STALE_VERSION',
+      '上传的名册里已经不是这样写的了，请重新查看。',
+      'The uploaded roster does not say this any more. Look again.',
+    )
+  if (file.values[item] !== value) await writeFile(ctx, services, file.branch.id, file.id, { ...file.values, [item]: value }, file.version)
+}

@@ -1,0 +1,21 @@
+/** The demo's members were put in without a ledger: their last years get one, and 金平县 has locked last year. */
+import { demoId, findNode } from '#modules/directory/organisations'
+import { type Context, sql } from '#platform'
+import { dayOf, yearEnd } from '#rules'
+import { lock } from '../lock.ts'
+
+/** As far back as the page offers. */
+const yearsBack = 6
+
+export async function seed(ctx: Context): Promise<void> {
+  const year = Number(dayOf(ctx.now).slice(0, 4))
+  await ctx.query(sql`
+    insert into members.change (county, member_id, organisation_id, on_day, kind, gain)
+    select a.county, a.member_id, a.organisation_id, c.day, c.kind, c.gain
+    from members.affiliation a join members.member m on m.county = a.county and m.id = a.member_id and m.joined_on is not null
+    cross join lateral (values (a.valid_from, case when a.valid_from = m.joined_on then 'ADMITTED' else 'REGISTERED' end, 1), (a.valid_to, 'SUSPENDED', -1)) c(day, kind, gain)
+    where c.day > ${yearEnd(year - yearsBack)} and not exists (select from members.change k where k.county = a.county and k.member_id = a.member_id)`)
+  await ctx.query(sql`analyze members.change`)
+  const county = await findNode(ctx, demoId('committee', '532530000000'))
+  if (county !== undefined) await lock(ctx, county, year - 1, '县委组织部')
+}

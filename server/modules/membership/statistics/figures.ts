@@ -1,0 +1,94 @@
+/** Sums by cell as the tables that page, PDF and workbook show. */
+import type { z } from 'zod'
+import { ethnicities } from '#contract/codes'
+import { genders, memberChanges, stages } from '#contract/directory/members'
+import { organisationKinds } from '#contract/directory/organisations'
+import type { Statistics } from '#contract/membership/statistics'
+import type { Vocabulary } from '#contract/vocabulary'
+import { hashOf, type Sentence } from '#platform'
+import { ageBands, explainYear } from '#rules'
+
+export type Figures = NonNullable<z.output<typeof Statistics>['figures']>
+/** By cell; what is absent is none. */
+export type Sums = Record<string, number>
+type Cell = readonly [cell: string, words: Sentence]
+
+/** By the first digit of GB/T 4658. */
+const schooling: readonly Cell[] = [
+  ['education.1', { zh: '研究生', en: 'Postgraduate' }],
+  ['education.2', { zh: '大学本科', en: 'Bachelor' }],
+  ['education.3', { zh: '大学专科', en: 'Junior college' }],
+  ['education.4', { zh: '中等职业', en: 'Secondary vocational' }],
+  ['education.6', { zh: '普通高中', en: 'Senior high school' }],
+  ['education.7', { zh: '初中', en: 'Junior high school' }],
+  ['education.8', { zh: '小学', en: 'Primary school' }],
+  ['education.9', { zh: '其他', en: 'Other' }],
+]
+
+const cellsOf = <Value extends string>(what: string, { words }: Vocabulary<Value>, values: readonly Value[]): Cell[] =>
+  values.map((value) => [`${what}.${value}`, words[value]])
+
+/** A move inside counts at both ends or at neither, unless one end had locked the year before it was written down. */
+const reasonsOf = (within: number): Cell[] => [
+  ...cellsOf('change', memberChanges, memberChanges),
+  ['change.BRANCH_IN', { zh: '整建制转入', en: 'Moved in with their branch' }],
+  ['change.BRANCH_OUT', { zh: '整建制转出', en: 'Moved out with their branch' }],
+  ...cellsOf('late', memberChanges, memberChanges).map(([cell, { zh, en }]): Cell => [
+    cell,
+    { zh: `补报${zh}`, en: `${en} (reported late)` },
+  ]),
+  [
+    'within',
+    {
+      zh: `内部转接因一方先锁定而${within > 0 ? '增加' : '减少'}`,
+      en: `${within > 0 ? 'More' : 'Fewer'} by moves inside, one side having locked first`,
+    },
+  ],
+]
+
+const gaps: readonly Cell[] = [
+  ['unexplained.MORE', { zh: '原因不明的增加', en: 'More without a reason on record' }],
+  ['unexplained.FEWER', { zh: '原因不明的减少', en: 'Fewer without a reason on record' }],
+]
+
+export function figuresOf(sums: Sums, year: number, county: string): Figures {
+  const sum = (cell: string) => sums[cell] ?? 0
+  const occurring = (cells: readonly Cell[]) => cells.filter(([cell]) => sum(cell) !== 0 || sum(`before.${cell}`) !== 0)
+  const figures = (cells: readonly Cell[]) => cells.map(([cell, words]) => ({ cell, words, count: sum(cell) }))
+  const table = (zh: string, en: string, cells: readonly Cell[]) => ({
+    words: { zh, en },
+    rows: figures(cells).map((row) => ({ ...row, before: sum(`before.${row.cell}`) })),
+  })
+  // A record may hold a code that the standard does not.
+  const peoples = [...new Set(Object.keys(sums).flatMap((cell) => /ethnicity\.(\d+)$/.exec(cell)?.[1] ?? []))]
+    .filter((code) => code !== '01')
+    .toSorted()
+    .map((code): Cell => [`ethnicity.${code}`, ethnicities.words[code] ?? { zh: code, en: code }])
+  const [beginning, end, changes] = [sum('before.members'), sum('members'), figures(occurring(reasonsOf(sum('within'))))]
+  const counted = Object.entries(sums).filter(([, count]) => count !== 0)
+  return {
+    beginning,
+    end,
+    changes,
+    unexplained: figures(occurring(gaps)),
+    sentence: explainYear(beginning, changes, end).sentence,
+    tables: [
+      table('党员', 'Members', [['members', { zh: '党员总数', en: 'All members' }], ...cellsOf('stage', stages, ['FULL', 'PROBATIONARY'])]),
+      table('性别', 'Sex', [...cellsOf('gender', genders, ['1', '2']), ...occurring(cellsOf('gender', genders, ['0', '9']))]),
+      table('民族', 'Ethnicity', [
+        ...cellsOf('ethnicity', ethnicities, ['01']),
+        ['minorities', { zh: '少数民族合计', en: 'All minorities' }],
+        ...peoples,
+      ]),
+      table(
+        '年龄',
+        'Age',
+        ageBands(year, county).map(({ from, words }) => [`age.${from}`, words]),
+      ),
+      table('学历', 'Education', schooling),
+      table('申请入党', 'Wanting to join', cellsOf('stage', stages, ['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'])),
+      table('党组织', 'Organisations', occurring(cellsOf('kind', organisationKinds, organisationKinds))),
+    ],
+    fingerprint: hashOf([year, counted.toSorted(([one], [other]) => (one < other ? -1 : 1))]).toString('hex'),
+  }
+}

@@ -1,0 +1,17 @@
+/** Statistics: the roster as the national system has it, and the annual statistics 党内统计. */
+import { followingMoves } from '#modules/directory/organisations'
+import type { Module } from '#platform'
+import { countJob, toLock } from './lock.ts'
+import { routes } from './routes.ts'
+import { seed } from './demo/seed.ts'
+import { tables } from './tables.ts'
+
+export const statistics: Module = {
+  name: 'statistics',
+  tables,
+  handlers: routes,
+  projections: [followingMoves('statistics', ['statistics.national'])],
+  jobs: () => [countJob],
+  tasks: toLock,
+  seed,
+}

@@ -1,0 +1,86 @@
+/** What is counted, as SQL. A figure is the sum of its lines and its names are those lines, so the two cannot differ. */
+import { everBelow, organisationsOf } from '#modules/directory/organisations'
+import { type Node, type RawBuilder, sql } from '#platform'
+import { ageBandOf, yearEnd } from '#rules'
+
+type Place = Pick<Node, 'id' | 'path' | 'county'>
+
+/** SQL: ids of all that ever stood below an organisation, and its own; with a county, of all in that county, which are found without a walk through a province. */
+export const around = (node: Place, county: string | null = null): RawBuilder<unknown> =>
+  county === null ? everBelow(node.id) : sql`select organisation_id as id from (${organisationsOf(county)}) o`
+
+/**
+ * SQL: organisations at the end of a year: as closed, or else as the records say. What had ended keeps its last place, and what was not founded yet has
+ * its first.
+ * @param among a relation of ids
+ */
+export const placesAt = (among: RawBuilder<unknown>, year: number): RawBuilder<unknown> => sql`
+  select o.county, o.id, c.turn, c.known is not null as is_whole, coalesce(c.stood, a.path) as stood, coalesce(c.kind, o.kind) as kind,
+    coalesce(c.name, a.short_name) as name, coalesce(c.living, a.has_begun and coalesce(a.valid_to > ${yearEnd(year)}, true)) as living
+  from (${among}) among join organisations.organisation o on o.id = among.id and o.kind <> 'GROUP'
+  left join statistics.closed c on c.county = o.county and c.organisation_id = o.id and c.year = ${year}
+  cross join lateral (
+    select path, short_name, valid_to, valid_from <= ${yearEnd(year)} as has_begun from organisations.affiliation
+    where organisation_id = o.id order by has_begun desc, abs(valid_from - ${yearEnd(year)}::date) limit 1) a`
+
+/** SQL: those of them that stood below this one then. Once it is closed, no document with an earlier day adds to them. */
+export const treeAt = (node: Place, year: number, among = around(node)): RawBuilder<unknown> => sql`
+  select t.* from (${placesAt(among, year)}) t
+  left join statistics.closed own on own.county = ${node.county} and own.organisation_id = ${node.id} and own.year = ${year}
+  where strpos('/' || t.stood, ${`/${node.path.split('/').at(-2)}/`}) > 0 and (own.turn is null or t.turn <= own.turn)`
+
+const isMember = sql`p.stage in ('FULL', 'PROBATIONARY')`
+const oldest = 120
+
+/** SQL: a line for each cell in which somebody of this stock, or an organisation of this tree, is counted. */
+function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node: Place, year: number, prefix: string) {
+  const bands = Array.from({ length: oldest + 1 }, (_, age) => ageBandOf(yearEnd(year - age), year, node.county).from)
+  return sql`
+    select ${prefix}::text || c.cell, 1, p.organisation_id, p.member_id, p.name, null::date from ${stock} p
+    cross join lateral (values ('stage.' || p.stage), ('members'), ('gender.' || p.gender), ('ethnicity.' || p.ethnicity),
+      (case when p.ethnicity <> '01' then 'minorities' end),
+      ('age.' || (${bands}::int[])[1 + greatest(0, least(${oldest}::int, p.year - p.born_in))]),
+      ('education.' || case when left(p.education, 1) between '1' and '8' and left(p.education, 1) <> '5' then left(p.education, 1) else '9' end)) c(cell)
+    where c.cell is not null and (${isMember} or c.cell = 'stage.' || p.stage)
+    union all
+    select ${prefix}::text || 'kind.' || kind, 1, id, null, name, null from ${tree} where living`
+}
+
+/**
+ * SQL, to stand after `with`: the relation `line` (cell, gain, organisation_id, member_id, name, on_day), and `ours` and `were_ours`, the organisations
+ * of this year's end and of the last. The year of a branch belongs to whoever stood above it at its end: one that came under another superior takes along
+ * the members it began the year with.
+ * @param county only the lines of this one; null: all
+ */
+export function linesOf(node: Place, year: number, county: string | null): RawBuilder<unknown> {
+  const ids = sql`array(select id from ours)`
+  return sql`
+    around as materialized (${around(node, county)}),
+    ours as materialized (${treeAt(node, year, sql`table around`)}),
+    were_ours as materialized (${treeAt(node, year - 1, sql`table around`)}),
+    at_end as materialized (select * from statistics.stock(${ids}, ${year})),
+    at_beginning as materialized (
+      select p.*, p.organisation_id in (select id from ours) as is_ours, p.organisation_id in (select id from were_ours) as was_ours
+      from statistics.stock(array(select id from ours union select id from were_ours), ${year - 1}) p),
+    changed as materialized (
+      select * from statistics.changes(${ids}, ${year}) c where not exists (select from statistics.changes(${ids}, ${year - 1}) b where b.id = c.id)),
+    inside as materialized (${treeAt(node, year, sql`select distinct other_id as id from changed`)}),
+    line (cell, gain, organisation_id, member_id, name, on_day) as (
+      ${stockLines(sql`at_end`, sql`ours`, node, year, '')}
+      union all
+      ${stockLines(sql`(select * from at_beginning where was_ours)`, sql`were_ours`, node, year - 1, 'before.')}
+      union all
+      select case when is_ours then 'change.BRANCH_IN' else 'change.BRANCH_OUT' end, case when is_ours then 1 else -1 end, organisation_id, member_id, name, null
+      from at_beginning p where ${isMember} and is_ours <> was_ours
+      union all
+      select case when other_id in (select id from inside) then 'within' when on_day > ${yearEnd(year - 1)} then 'change.' || kind else 'late.' || kind end,
+        gain, organisation_id, member_id, name, on_day
+      from changed
+      union all
+      select case when sum(gain) > 0 then 'unexplained.MORE' else 'unexplained.FEWER' end, sum(gain)::int, organisation_id, member_id, min(name), null
+      from (
+        select organisation_id, member_id, name, 1 as gain from at_end p where ${isMember}
+        union all select organisation_id, member_id, name, -1 from at_beginning p where ${isMember} and is_ours
+        union all select organisation_id, member_id, name, -gain from changed) balance
+      group by organisation_id, member_id having sum(gain) <> 0)`
+}

@@ -1,0 +1,125 @@
+/** Locking a year: first the tree, at once, and then its people, county by county where they are many (docs/adr/0038). */
+import { holds } from '#contract/roles'
+import { findGoLiveDay, findNode } from '#modules/directory/organisations'
+import { addJob, cannot, type Context, inTurn, type Job, type Node, put, type RawBuilder, Scope, sql, type TasksOf } from '#platform'
+import { dayOf, lockBy, yearEnd } from '#rules'
+import { around, placesAt, treeAt } from './lines.ts'
+import { countiesLeft, findCount, findLock, isLarge, keyOf, refuseFuture, sumsOf } from './year.ts'
+
+const name = 'statistics.count'
+
+/** Closings are numbered, and nobody is written down twice. */
+const oneAtATime = (ctx: Context) => inTurn(ctx, 'closing of statistics')
+
+/** @param byName who locks it; null where it is only the beginning of the next year */
+async function closeTree(ctx: Context, tree: RawBuilder<unknown>, year: number, byName: string | null): Promise<void> {
+  await ctx.query(sql`
+    insert into statistics.closed as c (county, organisation_id, year, turn, stood, kind, name, living, locked_at, by_name)
+    select county, id, ${year}, (select coalesce(max(turn), 0) + 1 from statistics.closed), stood, kind, name, living,
+      ${byName === null ? null : ctx.now}::timestamptz, ${byName}::text
+    -- In order, so that the tree is read whole before the table that it reads grows.
+    from (${tree}) t order by county, id
+    on conflict (county, organisation_id, year) do update set locked_at = excluded.locked_at, by_name = excluded.by_name
+    where c.locked_at is null and excluded.locked_at is not null`)
+}
+
+/** Writes down the people of what is closed without them. One statement for a year, so that stock and ledger are of the same moment. */
+async function closePeople(ctx: Context, node: Node, year: number, county: string | null): Promise<void> {
+  for (const each of [year - 1, year])
+    await ctx.query(sql`
+      with open as materialized (
+        select county, id from (${placesAt(around(node, county), each)}) t where turn is not null and not is_whole),
+      people as (insert into statistics.person select * from statistics.stock(array(select id from open), ${each}) on conflict do nothing),
+      ledger as (
+        select organisation_id, array_agg(id) as ids, array_agg(on_day) as days from statistics.changes(array(select id from open), ${each}) group by 1)
+      update statistics.closed c set known = coalesce(l.ids, '{}'), days = l.days from open left join ledger l on l.organisation_id = open.id
+      where c.county = open.county and c.organisation_id = open.id and c.year = ${each}`)
+}
+
+/** Has a large organisation counted anew, unless that is going on or its year is locked and counted. */
+export async function askCount(ctx: Context, node: Node, year: number): Promise<void> {
+  refuseFuture(ctx, year)
+  if (!(await isLarge(ctx, node))) return
+  await inTurn(ctx, `count of ${node.id}`)
+  const isFinal = (await findLock(ctx, node, year)) !== undefined
+  const before = await findCount(ctx, node, year)
+  if (before === undefined || (!isFinal && countiesLeft(before).length === 0)) {
+    const rows = await ctx.query(
+      sql<{ county: string }>`select distinct county from (${around(node)}) a join organisations.organisation using (id) order by 1`,
+    )
+    const count = { counties: rows.map(({ county }) => county), parts: {}, isFinal, askedAt: ctx.now }
+    await ctx.query(
+      put('statistics.count', ['county', 'organisationId', 'year'], { county: node.county, organisationId: node.id, year, ...count }),
+    )
+  }
+  await addJob(ctx, name, { organisationId: node.id, year }, { key: `${name} ${node.id} ${year}` })
+}
+
+/** Locks a year for an organisation and all below it. What is locked already stays as it is. @throws DomainError DATES_DISAGREE */
+export async function lock(ctx: Context, node: Node, year: number, byName: string): Promise<void> {
+  if (dayOf(ctx.now) <= yearEnd(year))
+    throw cannot(
+      'DATES_DISAGREE',
+      `${year}年还没有过完，${year + 1}年1月1日起可以锁定。`,
+      `${year} is not over: it can be locked from 1 January.`,
+    )
+  await oneAtATime(ctx)
+  if ((await findLock(ctx, node, year)) !== undefined) return
+  await closeTree(ctx, placesAt(around(node), year - 1), year - 1, null)
+  await closeTree(ctx, treeAt(node, year), year, byName)
+  await ((await isLarge(ctx, node)) ? askCount(ctx, node, year) : closePeople(ctx, node, year, null))
+  ctx.happened('statistics.year.locked', node, node.id, { data: { year } })
+}
+
+/** One county at a time. */
+export const countJob: Job = {
+  name,
+  slow: true,
+  async work(ctx, payload) {
+    const { organisationId, year } = payload as { organisationId: string; year: number }
+    const node = await findNode(ctx, organisationId)
+    if (node === undefined) return undefined
+    await oneAtATime(ctx)
+    await inTurn(ctx, `count of ${node.id}`)
+    const count = await findCount(ctx, node, year)
+    const [county] = count === undefined ? [] : countiesLeft(count)
+    if (county === undefined) return undefined
+    await closePeople(ctx, node, year, county)
+    const part = JSON.stringify({ [county]: await sumsOf(ctx, node, year, county) })
+    await ctx.query(sql`update statistics.count set parts = parts || ${part}::jsonb where ${keyOf(node, year)}`)
+    return 'again'
+  },
+}
+
+/** In January a committee is asked to lock the year before, if it had members then. */
+export const toLock: TasksOf = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'change:organisation')) return []
+  const { node } = post
+  const today = dayOf(ctx.now)
+  const year = Number(today.slice(0, 4)) - 1
+  const due = lockBy(year, node.county)
+  if (today > due || (await findLock(ctx, node, year)) !== undefined) return []
+  // A year that ended before go-live was reported elsewhere.
+  if (((await findGoLiveDay(ctx)) ?? '') > yearEnd(year)) return []
+  const somebody = await ctx.find(sql`
+    select from members.tally t join members.affiliation a on a.county = t.county and a.organisation_id = t.organisation_id
+    where ${new Scope(node.path).covers(sql`t.path`)} and a.valid_from <= ${yearEnd(year)} limit 1`)
+  if (somebody === undefined) return []
+  return [
+    {
+      key: `statistics ${node.id} ${year}`,
+      kind: 'statistics.lock',
+      title: { zh: `锁定${year}年党内统计`, en: `Lock the statistics of ${year}` },
+      note: {
+        zh: '数字由记录自动算出，不用填表。先把去年的发展、转接、去世登记齐，核对后锁定。',
+        en: 'The figures follow from the records. See that last year’s admissions, transfers and deaths are entered, check them, and lock.',
+      },
+      act: { zh: '去核对', en: 'Check them' },
+      href: `/console/o/${node.id}/statistics?year=${year}`,
+      postId: post.id,
+      since: `${year + 1}-01-01`,
+      due,
+    },
+  ]
+}

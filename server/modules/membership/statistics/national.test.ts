@@ -1,0 +1,206 @@
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listAgreements } from '#contract/portal/agreements'
+import { getMember, listMembers, putMember } from '#contract/directory/members'
+import * as national from '#contract/membership/national'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { sql } from '#platform'
+import { checkCharacter } from '#rules'
+import { agreed } from '../../../test/approvals.ts'
+import { memberBody } from '../../../test/membership.ts'
+import { cellsIn, type RosterRow, sheetOf } from '../../../test/statistics.ts'
+
+let home: OpenTestHouse
+let committee: Person
+let secretary: Person
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  committee = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+})
+afterAll(() => home.close())
+
+const at = (name: string) => ({ organisationId: home.node(name).id })
+const number = (n: number) => `53000019001201${n}${checkCharacter(`53000019001201${n}`)}`
+const row = (n: number, name: string, more: RosterRow = {}): RosterRow => ({
+  name,
+  gender: '男',
+  identityNumber: number(n),
+  ethnicity: '汉族',
+  bornOn: '1980-01-01',
+  education: '高中',
+  stage: '正式党员',
+  branch: '甲村党支部',
+  joinedOn: '2005.7.1',
+  fullMemberOn: '20060701',
+  ...more,
+})
+const send = async (who: Person, place: string, rows: RosterRow[], trial = false) =>
+  (await who.call(national.putRosterSheet, { params: at(place), body: { ...sheetOf(rows), trial } })).verdicts.map(
+    ({ verdict, why }) => `${verdict} ${why?.zh ?? ''}`,
+  )
+const members = async () => (await committee.call(listMembers, { params: at('甲镇党委') })).items
+const recordOf = async (name: string) =>
+  committee.call(getMember, { params: { ...at('甲镇党委'), memberId: (await members()).find((one) => one.name === name)?.id ?? '' } })
+const saying = (...words: string[]) => words.map((each): unknown => expect.stringMatching(each))
+
+test('a sheet is tried first, says what each row does, and is the same the second time', async () => {
+  const rows = [
+    row(101, '岩　温', { ethnicity: '崩龙族', gender: '2', education: '21 大学本科毕业', bornOn: '1984年2月29日', phone: '100 0000 0101' }),
+    row(102, '李明', { ethnicity: '7' }),
+    row(103, '李明', { branch: '中共乙村党支部' }),
+    row(102, '李明'),
+    row(104, '王坏', { identityNumber: '5.30000E+17' }),
+    row(105, '王零', { identityNumber: '530000190012011000' }),
+    row(106, '赵错', { ethnicity: '火星', bornOn: '1981-02-29' }),
+    row(107, '钱外', { branch: '丙村党支部' }),
+    row(108, '孙早', { fullMemberOn: '2004-01-01' }),
+    row(109, '周空', { education: '' }),
+  ]
+  const verdicts = saying(
+    '^added',
+    '^added',
+    '^added',
+    '第3行',
+    'Excel',
+    'Excel',
+    '民族、出生日期看不懂',
+    '找不到',
+    '转正日期不能早于',
+    '学历没有填',
+  )
+  expect(await send(committee, '甲镇党委', rows, true)).toEqual(verdicts)
+  expect(await members()).toEqual([])
+  expect(await send(committee, '甲镇党委', rows)).toEqual(verdicts)
+  expect(await recordOf('岩温')).toMatchObject({
+    ethnicity: '46',
+    gender: '2',
+    education: '21',
+    bornOn: '1984-02-29',
+    phoneMasked: '100****0101',
+  })
+  expect(await send(committee, '甲镇党委', rows.slice(0, 3))).toEqual(['same ', 'same ', 'same '])
+  expect(await send(committee, '甲镇党委', [row(110, '李明')], true)).toEqual(saying('^added 已有同名同生日'))
+})
+
+test('what Excel and people do to cells is understood, and no row is taken for somebody else’s', async () => {
+  const [place, who] = ['丙村党支部', await home.signIn('BRANCH_SECRETARY', '丙村党支部')]
+  const [one = 0, other = 0] = Array.from({ length: 99 }, (_, n) => 200 + n).filter((n) => number(n).endsWith('X'))
+  const plain = { branch: place, phone: '无', lostContactSince: '—' }
+  const rows = [row(one, '王伟', { ...plain, bornOn: '18264', landline: '8710000000' }), row(other, '王伟', plain)]
+  expect(await send(who, place, rows)).toEqual(['added ', 'added '])
+  const [, ...out] = await cellsIn(await who.call(national.getRosterBook, { params: at(place) }))
+  const back = out.map((cells): RosterRow => Object.fromEntries(national.nationalItems.map((item, n) => [item, cells[n] ?? ''])))
+  expect(back).toContainEqual(expect.objectContaining({ bornOn: '1950-01-01', landline: '08710000000' }))
+  expect(await send(who, place, back)).toEqual(['same ', 'same '])
+  const third = { ...back[0], bornOn: '1977-07-07', joinedOn: '2001-01-01' }
+  expect(await send(who, place, [third, row(one, '李芳', { bornOn: '1971-02-03' })])).toEqual(saying('^wrong .*不完整', '^wrong .*串行'))
+})
+
+test('a sheet gets round no agreement, and asks for none', async () => {
+  const { id } = await recordOf('岩温')
+  await send(secretary, '甲村党支部', [row(111, '白云芬', { phone: '10000000111' })])
+  const owner = await home.signIn('MEMBER', '甲村党支部', { memberId: (await recordOf('白云芬')).id })
+  await home.inside((ctx) =>
+    ctx.query(
+      sql`update platform.account set phone_hash = (select phone_hash from members.member where id = subject_id) where id = ${owner.accountId}`,
+    ),
+  )
+  const rows = [
+    { name: '岩温', identityNumber: number(101), stage: '预备党员', membership: '停止党籍', work: '护林员' },
+    { name: '白云芬', identityNumber: number(111), phone: '10000000999', work: '教师' },
+    { name: '李明', identityNumber: number(103), work: '别的支部的' },
+  ]
+  expect(await send(secretary, '甲村党支部', rows)).toEqual(
+    saying('^changed 工作岗位 — → 护林员；人员类别、党籍状态不按表格改', '^wrong .*上级同意', '^wrong'),
+  )
+  expect(await recordOf('岩温')).toMatchObject({ id, stage: 'FULL', membership: 'NORMAL', work: '护林员', ethnicity: '46' })
+  expect(await recordOf('白云芬')).toMatchObject({ phoneMasked: '100****0111', work: '' })
+  expect((await secretary.call(listAgreements)).mine).toEqual([])
+
+  // A trial is no way of finding out unseen who is a member elsewhere.
+  const hits = () => home.inside((ctx) => ctx.query(sql`select from platform.audit where operation = ${putMember.id} and row_count = 0`))
+  const before = (await hits()).length
+  expect(await send(secretary, '甲村党支部', [row(103, '李明')], true)).toEqual(saying('^wrong 这个身份证号已登记在册'))
+  expect(await hits()).toHaveLength(before + 1)
+
+  // One press does ask, as the record's own page does.
+  await secretary.call(national.putNationalRoster, { params: at('甲村党支部'), body: sheetOf(rows) })
+  const press = { params: { ...at('甲村党支部'), memberId: owner.memberId }, body: { item: 'phone', there: '100****0999' } } as const
+  expect((await secretary.refusal(national.takeItem, press)).code).toBe('AGREEMENT_NEEDED')
+  await agreed(committee, () => secretary.call(national.takeItem, press))
+  expect((await recordOf('白云芬')).phoneMasked).toBe('100****0999')
+})
+
+test('the roster goes out in the national order and comes back unchanged; full numbers take two people and are on record', async () => {
+  const [heads = [], ...rows] = await cellsIn(await secretary.call(national.getRosterBook, { params: at('甲村党支部') }))
+  expect(heads.join(' ')).toBe(
+    '姓名 性别 公民身份号码 民族 出生日期 学历 人员类别 所在党支部 加入党组织日期 转为正式党员日期 工作岗位 手机号码 固定电话 家庭住址 党籍状态 是否为失联党员 失去联系日期 是否为流动党员 外出流向',
+  )
+  expect(rows[2]?.slice(0, 7)).toEqual([
+    '岩温',
+    '女',
+    // The birthday stands beside it, and is what the usual mask hides.
+    `530000***********${number(101).slice(-1)}`,
+    '德昂族',
+    '1984-02-29',
+    '大学本科',
+    '正式党员',
+  ])
+  const back = rows.map((cells): RosterRow => Object.fromEntries(national.nationalItems.map((item, n) => [item, cells[n] ?? ''])))
+  expect(await send(secretary, '甲村党支部', back)).toEqual(['same ', 'same ', 'same '])
+
+  const asked = { params: at('甲村党支部'), purpose: '报全国系统' }
+  expect((await secretary.refusal(national.getFullRosterBook, asked)).code).toBe('AGREEMENT_NEEDED')
+  const full = await cellsIn(await agreed(committee, () => secretary.call(national.getFullRosterBook, asked)))
+  expect(full[3]).toEqual(expect.arrayContaining([number(101), '10000000101']))
+  expect((await secretary.refusal(national.getFullRosterBook, asked)).code).toBe('AGREEMENT_NEEDED')
+  const { id } = await recordOf('岩温')
+  const looks = await home.inside((ctx) =>
+    ctx.query(sql`select purpose from platform.audit where subject_id = ${id} and operation = ${national.getFullRosterBook.id}`),
+  )
+  expect(looks).toEqual([{ purpose: '报全国系统' }])
+})
+
+test('what differs is listed item by item, follows the records, and two of one name and birthday are never mixed up', async () => {
+  const there = [
+    row(111, '白云芬', { education: '大专', stage: '预备党员' }),
+    row(101, '岩温', { identityNumber: '5.30000E+17', bornOn: '1984-02-29', gender: '女', ethnicity: '德昂', education: '本科' }),
+    row(102, '李明', { identityNumber: '5.30000E+17' }),
+    row(103, '李明', { branch: '乙村党支部' }),
+    row(120, '陈新'),
+  ]
+  await committee.call(national.putNationalRoster, { params: at('甲镇党委'), body: sheetOf(there) })
+  const differences = async (who: Person, place: string) => {
+    const { items, same } = await who.call(national.listDifferences, { params: at(place) })
+    const said = items.map(({ kind, name, fields }) =>
+      [kind, name, ...fields.map((f) => `${f.here.zh}|${f.there.zh}|${f.canTake}`)].join(' '),
+    )
+    return { said, same }
+  }
+  expect(await differences(committee, '甲镇党委')).toEqual({
+    said: [
+      'DIFFERS 白云芬 普通高中|大学专科|true 正式党员|预备党员|false',
+      expect.stringMatching(/^DIFFERS 岩温 530000\*{11}\w\|5.30000E\+17\|false$/),
+      'ONLY_HERE 李明',
+      'ONLY_THERE 李明',
+      'ONLY_THERE 陈新',
+    ],
+    same: 1,
+  })
+  const params = { ...at('甲村党支部'), memberId: (await recordOf('白云芬')).id }
+  expect((await secretary.refusal(national.takeItem, { params, body: { item: 'stage' as never, there: '预备党员' } })).status).toBe(400)
+  expect((await secretary.refusal(national.takeItem, { params, body: { item: 'education', there: '小学' } })).code).toBe('STALE_VERSION')
+  await secretary.call(national.takeItem, { params, body: { item: 'education', there: '大学专科' } })
+  await secretary.call(putMember, {
+    params: { ...params, memberId: randomUUID() },
+    body: memberBody({ name: '陈新', identityNumber: number(120) }),
+  })
+  // In this branch there is one 李明, so the spoilt number stands beside him.
+  const now = await differences(secretary, '甲村党支部')
+  expect([now.said[0], now.said.length, now.same]).toEqual(['DIFFERS 白云芬 正式党员|预备党员|false', 3, 1])
+
+  await secretary.call(national.dropNationalRoster, { params: at('甲村党支部') })
+  expect(await differences(committee, '甲镇党委')).toEqual({ said: [], same: 1 })
+})

@@ -1,0 +1,174 @@
+/** The roster as Excel, out and in. */
+import { randomUUID } from 'node:crypto'
+import { type NationalItem, nationalItems, type putRosterSheet } from '#contract/membership/national'
+import type { BodyOf, Operation, ReturnsOf } from '#contract/operation'
+import { agreedIfLarge, type Column, excel, fileName, workbook } from '#modules/portal/papers'
+import { cannot, type Context, DomainError, mustAgree, type Node, type Sentence, type Services } from '#platform'
+import { dayOf, maskIdentity } from '#rules'
+import { days, namesOf, numberAmiss, readSheet, type SheetRow, shown, type Values } from './cells.ts'
+import {
+  type Branch,
+  branchOf,
+  canTake,
+  differingItems,
+  listBranches,
+  listFiles,
+  type Match,
+  matcher,
+  type MemberFile,
+  writeFile,
+} from './files.ts'
+
+/** The members of a large county. */
+const mostExported = 50_000
+
+const widths: Partial<Record<NationalItem, number>> = { gender: 6, identityNumber: 22, branch: 30, address: 30, flowDestination: 22 }
+
+const columnsOf = (isFull: boolean) =>
+  nationalItems.map((item): Column<MemberFile> => ({
+    head: nationalItems.words[item].zh,
+    width: widths[item] ?? 17,
+    ...(days.has(item) && { format: 'yyyy-mm-dd' }),
+    value({ values: { [item]: value }, monthOnly }) {
+      if (value === '') return null
+      if (monthOnly[item] === value) return `${value.slice(0, 4)}年${Number(value.slice(5, 7))}月`
+      if (days.has(item)) return new Date(`${value}T00:00:00Z`)
+      if (item === 'identityNumber') return isFull ? value : maskIdentity(value)
+      return isFull && item === 'phone' ? value : shown(item, value).zh
+    },
+  }))
+
+/** Reads what the workbook says. @returns what writes it @throws DomainError TOO_MANY_RECORDS, AGREEMENT_NEEDED */
+export async function readBook(ctx: Context, services: Services, operation: Operation, node: Node, isFull: boolean) {
+  const files = (await listFiles(ctx, services, node, mostExported)).filter(({ isListed }) => isListed)
+  const rows = files.length
+  if (isFull) {
+    const purpose = ctx.caller.purpose ?? ''
+    await mustAgree(ctx, services, {
+      operation,
+      needs: 'agree:export',
+      node,
+      about: {
+        zh: `导出${node.name}的党员名册，带完整的身份证号和手机号，共${rows}人。用途：${purpose}`,
+        en: `Export the roster of ${node.name} with full identity and mobile numbers, ${rows} people. Purpose: ${purpose}`,
+      },
+      asked: { params: { organisationId: node.id }, query: { purpose } },
+      fetched: true,
+    })
+    for (const { county, id } of files) ctx.audit({ operation: operation.id, county, subjectId: id, rows: 1 })
+  } else await agreedIfLarge(ctx, services, { operation, node, name: '党员名册', rows, query: {} })
+  ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: Math.max(1, rows) })
+  const today = dayOf(ctx.now)
+  const about = [
+    `${node.name}　党员名册　${today}　共 ${rows} 人　导出人：${ctx.account.name}`,
+    '各列按全国党员管理信息系统的顺序。改好后可以再导入：空着的格子不改动原有内容；人员类别、党籍、所在支部要凭文件办理，不按表格改。',
+    isFull ? '含完整的身份证号和手机号，用完请删除。' : '身份证号和手机号不完整；再导入时请不要改动它们和姓名。',
+  ]
+  return async () => ({
+    content: await workbook('党员名册', columnsOf(isFull), files, about),
+    mediaType: excel,
+    name: fileName([node.name, '党员名册', today], 'xlsx'),
+  })
+}
+
+type Verdict = ReturnsOf<typeof putRosterSheet>['verdicts'][number]
+
+const refused = ({ zh, en }: Sentence) => cannot('INVALID', zh, en)
+const blank = Object.fromEntries(nationalItems.map((item) => [item, ''])) as Values
+
+async function add(ctx: Context, services: Services, branch: Branch | undefined, row: SheetRow, { alike }: Match): Promise<Verdict> {
+  const values = { ...blank, ...row.values }
+  const amiss = numberAmiss(values.identityNumber)
+  if (amiss !== undefined) throw refused(amiss)
+  if (branch === undefined)
+    throw refused({
+      zh: `找不到叫“${values.branch}”的党支部，或者不止一个。请在“所在党支部”填它的全称。`,
+      en: `No branch here is called “${values.branch}”, or several are. Enter its full name.`,
+    })
+  if (values.stage !== 'FULL' && values.stage !== 'PROBATIONARY')
+    throw refused({ zh: '人员类别请填“正式党员”或“预备党员”。', en: 'The stage must be full or probationary member.' })
+  await writeFile(ctx, services, branch.id, randomUUID(), { ...values, membership: values.membership || 'NORMAL' })
+  const twin = {
+    zh: '已有同名同生日的人，身份证号不同，按两个人登记。如果是同一个人，请先核对号码。',
+    en: 'Somebody has the same name and birthday and another number, so these are two people. If they are one, check the number first.',
+  }
+  return { verdict: 'added', why: alike.length > 0 ? twin : null }
+}
+
+async function change(ctx: Context, services: Services, file: MemberFile, row: SheetRow): Promise<Verdict> {
+  const differing = differingItems(file, row).filter((item) => row.values[item] !== '')
+  if (differing.length === 0) return { verdict: 'same', why: null }
+  if (differing.includes('name') && differing.includes('bornOn'))
+    throw refused({
+      zh: `这个身份证号是${file.values.name}的，姓名和出生日期都对不上。请看看是不是串行了；确实都要改的，请在本人的党员信息里办理。`,
+      en: `This number is that of ${file.values.name}; neither name nor birthday fits. See whether a column has slipped; if both are to change, do it in the record.`,
+    })
+  const taken = differing.filter((item) => canTake(row, item))
+  const values = { ...file.values, ...Object.fromEntries(taken.map((item) => [item, row.values[item]])) }
+  if (taken.length > 0) await writeFile(ctx, services, file.branch.id, file.id, values, file.version)
+  const kept = namesOf(differing.filter((item) => !taken.includes(item)))
+  const say = (language: keyof Sentence, rest: string) =>
+    [
+      ...taken.map(
+        (item) =>
+          `${nationalItems.words[item][language]} ${shown(item, file.values[item])[language] || '—'} → ${shown(item, values[item])[language]}`,
+      ),
+      ...(kept.zh === '' ? [] : [rest]),
+    ].join(language === 'zh' ? '；' : '; ')
+  return {
+    verdict: taken.length > 0 ? 'changed' : 'kept',
+    why: {
+      zh: say('zh', `${kept.zh}不按表格改，请在本人的党员信息里办理`),
+      en: say('en', `not changed by a sheet, but in the member’s record: ${kept.en}`),
+    },
+  }
+}
+
+const alone = {
+  zh: '这个人的姓名或手机号要上级同意才能改，不能按表格改。请在本人的党员信息里办理。',
+  en: 'This person’s name or mobile number changes only when the superior agrees, never by a sheet. Do it in their record.',
+}
+
+/** A row is written whole or not at all; a wish that it would have put before a superior is undone with it. */
+async function judge(ctx: Context, work: (part: Context) => Promise<Verdict>): Promise<Verdict> {
+  try {
+    return await ctx.as(ctx.caller, work)
+  } catch (error) {
+    if (!(error instanceof DomainError)) throw error
+    return { verdict: 'wrong', why: ['AGREEMENT_NEEDED', 'PROOF_NEEDED'].includes(error.code) ? alone : error.sentence }
+  }
+}
+
+/** Ends a trial, and so undoes it. */
+const tried = new DomainError('WRONG_STATE')
+
+/** A trial does all that the sheet would do and takes it back. The same sheet again changes nothing. */
+export async function takeSheet(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putRosterSheet>): Promise<Verdict[]> {
+  const rows = readSheet(sheet)
+  const [match, branches] = [matcher(await listFiles(ctx, services, node)), await listBranches(ctx, node)]
+  const verdicts: Verdict[] = []
+  const seen = new Map<string | undefined, number>()
+  async function take(part: Context, row: SheetRow): Promise<Verdict> {
+    const found = match(row)
+    const who = found.file?.id ?? row.values.identityNumber
+    const first = seen.get(who)
+    if (first !== undefined) throw refused({ zh: `和第${first}行是同一个人。`, en: `The same person as in row ${first}.` })
+    const unread = namesOf(row.unread)
+    if (row.unread.length > 0) throw refused({ zh: `${unread.zh}看不懂，请核对写法。`, en: `Cannot be read: ${unread.en}. Check it.` })
+    const verdict = await (found.file
+      ? change(part, services, found.file, row)
+      : add(part, services, branchOf(branches, node, row), row, found))
+    seen.set(who, row.line)
+    return verdict
+  }
+  await ctx
+    .as(ctx.caller, async (all) => {
+      for (const row of rows) verdicts.push(await judge(all, (part) => take(part, row)))
+      if (sheet.trial) throw tried
+    })
+    .catch((error: unknown) => {
+      if (error !== tried) throw error
+    })
+  ctx.audit({ operation: 'statistics.putRosterSheet', county: node.county, subjectId: node.id, rows: rows.length })
+  return verdicts
+}

@@ -1,0 +1,118 @@
+/** A year of an organisation: read at once where that is quick, counted by a job where it is not, and opened into names. */
+import type { z } from 'zod'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import type { listCounted, Statistics } from '#contract/membership/statistics'
+import { cannot, type Context, type Node, Scope, sql, wrong, wrongCursor } from '#platform'
+import { dayOf, lockBy, yearEnd } from '#rules'
+import { figuresOf, type Sums } from './figures.ts'
+import { around, linesOf, placesAt, treeAt } from './lines.ts'
+
+export type Year = z.output<typeof Statistics>
+
+/** Members that are counted while somebody waits: those of a large county. */
+const mostAtOnce = 50_000
+
+/** @throws DomainError DATES_DISAGREE */
+export function refuseFuture(ctx: Context, year: number): void {
+  if (dayOf(ctx.now) <= yearEnd(year - 1)) throw wrong('DATES_DISAGREE', 'path.year', '这一年还没有开始', 'this year has not begun')
+}
+
+export async function isLarge(ctx: Context, node: Node): Promise<boolean> {
+  const { large } = await ctx.get(sql<{ large: boolean }>`
+    select coalesce(sum(all_members), 0) > ${mostAtOnce} as large from members.tally where ${new Scope(node.path).covers(sql`path`)}`)
+  return large
+}
+
+export const keyOf = (node: Node, year: number) => sql`county = ${node.county} and organisation_id = ${node.id} and year = ${year}`
+
+export const findLock = (ctx: Context, node: Node, year: number) =>
+  ctx.find(sql<{ at: string; byName: string }>`
+    select locked_at as at, by_name from statistics.closed where ${keyOf(node, year)} and locked_at is not null`)
+
+export interface Count {
+  counties: string[]
+  parts: Record<string, Sums>
+  askedAt: string
+}
+
+/** What was counted before a year was locked says nothing of it afterwards. */
+export const findCount = (ctx: Context, node: Node, year: number) =>
+  ctx.find(sql<Count>`
+    select counties, parts, asked_at from statistics.count
+    where ${keyOf(node, year)} and is_final = exists (select from statistics.closed where ${keyOf(node, year)} and locked_at is not null)`)
+
+export const countiesLeft = ({ counties, parts }: Count): string[] => counties.filter((county) => !(county in parts))
+
+/** @param county null: all */
+export async function sumsOf(ctx: Context, node: Node, year: number, county: string | null): Promise<Sums> {
+  const rows = await ctx.query(sql<{ cell: string; count: number }>`
+    with ${linesOf(node, year, county)} select cell, sum(gain)::int as count from line group by cell`)
+  return Object.fromEntries(rows.map(({ cell, count }) => [cell, count]))
+}
+
+function added(parts: readonly Sums[]): Sums {
+  const sums: Sums = {}
+  for (const [cell, count] of parts.flatMap((part) => Object.entries(part))) sums[cell] = (sums[cell] ?? 0) + count
+  return sums
+}
+
+/** The sums of a large organisation, once every county is counted. */
+async function counted(ctx: Context, node: Node, year: number) {
+  const count = await findCount(ctx, node, year)
+  if (count === undefined) return { counting: { done: 0, total: 0, at: null }, sums: null, isWhole: true }
+  const [total, left] = [count.counties.length, countiesLeft(count).length]
+  return {
+    counting: { done: total - left, total, at: count.askedAt },
+    sums: left > 0 ? null : added(Object.values(count.parts)),
+    isWhole: left === 0,
+  }
+}
+
+/** A job that locks a superior may not have come here yet. */
+async function countedAtOnce(ctx: Context, node: Node, year: number) {
+  const { isWhole } = await ctx.get(sql<{ isWhole: boolean }>`
+    select coalesce(bool_and(is_whole), true) as is_whole
+    from (select is_whole from (${treeAt(node, year)}) t union all select is_whole from (${placesAt(around(node), year - 1)}) t where turn is not null) both_ends`)
+  return { counting: null, sums: await sumsOf(ctx, node, year, null), isWhole }
+}
+
+/** @throws DomainError DATES_DISAGREE */
+export async function getYear(ctx: Context, node: Node, year: number): Promise<Year> {
+  refuseFuture(ctx, year)
+  const locked = (await findLock(ctx, node, year)) ?? null
+  const { counting, sums, isWhole } = await ((await isLarge(ctx, node)) ? counted : countedAtOnce)(ctx, node, year)
+  const then = await ctx.find(sql<{ name: string }>`select name from statistics.closed where ${keyOf(node, year)}`)
+  const state = locked === null ? (dayOf(ctx.now) > yearEnd(year) ? 'OPEN' : 'RUNNING') : isWhole ? 'LOCKED' : 'LOCKING'
+  const figures = sums && figuresOf(sums, year, node.county)
+  return { year, name: then?.name ?? node.name, state, lockBy: lockBy(year, node.county), locked, counting, figures }
+}
+
+export const notCounted = () => cannot('WRONG_STATE', '还没有汇总完，请先汇总。', 'It is not counted yet. Count it first.')
+
+/** Where the lines of a cell are looked for: everywhere at once, or in the counties that have some, one after the other. */
+async function placesOf(ctx: Context, node: Node, year: number, cell: string): Promise<(string | null)[]> {
+  if (!(await isLarge(ctx, node))) return [null]
+  const count = await findCount(ctx, node, year)
+  if (count === undefined || countiesLeft(count).length > 0) throw notCounted()
+  return count.counties.filter((county) => Object.hasOwn(count.parts[county] ?? {}, cell))
+}
+
+type Names = ReturnsOf<typeof listCounted>
+
+/** The lines of one cell, branch by branch. A page ends with its county. @throws DomainError DATES_DISAGREE, WRONG_STATE */
+export async function listNames(ctx: Context, node: Node, year: number, query: QueryOf<typeof listCounted>): Promise<Names> {
+  refuseFuture(ctx, year)
+  const { cell, limit, cursor = '0~0' } = query
+  if (!/^\d{1,3}~\d{1,7}$/.test(cursor)) throw wrongCursor()
+  const [place = 0, from = 0] = cursor.split('~').map(Number)
+  const places = await placesOf(ctx, node, year, cell)
+  const county = places[place]
+  if (county === undefined) return { items: [], next: null }
+  const rows = await ctx.query(sql<Names['items'][number]>`
+    with ${linesOf(node, year, county)}
+    select member_id, name, organisation_id, on_day as "on", gain,
+      coalesce((select name from ours where id = organisation_id), (select name from were_ours where id = organisation_id)) as organisation_name
+    from (select * from line where cell = ${cell} order by on_day, organisation_id, name, member_id, gain offset ${from} limit ${limit + 1}) page`)
+  const next = rows.length > limit ? `${place}~${from + limit}` : place + 1 < places.length ? `${place + 1}~0` : null
+  return { items: rows.slice(0, limit), next }
+}

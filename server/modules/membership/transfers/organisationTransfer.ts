@@ -1,0 +1,65 @@
+/** A whole organisation comes under another committee: a change of the tree, for which the case has gathered three hands. */
+import { type Consequences, transfersMembers } from '#modules/core/cases'
+import { atBranch, rostersWithin } from '#modules/directory/members'
+import { carryOutChange, previewChange, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { cannot, type Context, type Node, Scope, wrong } from '#platform'
+import type { Answers } from '#procedures'
+import { dayOf } from '#rules'
+import { chosenOf, keepRow, mustBeCommittee, ownerOf, textOf } from './row.ts'
+
+/** A letter names no more than these; the rest stand on the roster. */
+const mostNamed = 200
+const longestNumber = 60
+
+/** @throws DomainError INVALID unless it stands below the sender */
+async function movingOf(ctx: Context, sender: Node, answers: Answers): Promise<Node> {
+  const moving = await chosenOf(ctx, answers, 'moving')
+  if (moving !== undefined && moving.id !== sender.id && moving.path.startsWith(sender.path) && moving.kind !== 'GROUP') return moving
+  throw wrong(
+    'INVALID',
+    'body.answers.moving',
+    `请选择${sender.name}下属的党支部、党总支或党委。`,
+    `Choose an organisation below ${sender.name}.`,
+  )
+}
+
+/** The tree is changed by whoever stands above both ends, and nobody in the case does. */
+async function aboveBoth<T>(ctx: Context, moving: Node, work: (above: Context) => Promise<T>): Promise<T> {
+  const [province = moving] = trailOf(moving.path, await superiorsOf(ctx, [moving.path]))
+  return atBranch(ctx, province, work)
+}
+
+async function documentOf(ctx: Context, answers: Answers, decidedOn: string) {
+  const newParentId = (await chosenOf(ctx, answers, 'committee'))?.id ?? ''
+  const change = { kind: 'MOVE', newParentId } as const
+  return { documentNo: textOf(answers, 'documentNo'), decidedOn, effectiveOn: dayOf(ctx.now), note: '整建制转接', change }
+}
+
+export const ofWhole: Partial<Consequences> = {
+  isOffered: (_ctx, at) => Promise.resolve(transfersMembers(at)),
+  async opens(ctx, _services, { organisation, on }, said) {
+    const moving = await movingOf(ctx, mustBeCommittee(organisation), said)
+    if (textOf(said, 'documentNo').length > longestNumber)
+      throw wrong('INVALID', 'body.answers.documentNo', '只写文号，如“金党发〔2026〕7号”。', 'Give the number of the document alone.')
+    const document = await documentOf(ctx, said, on)
+    const [blocker] = (await aboveBoth(ctx, moving, (above) => previewChange(above, moving, document))).blockers
+    if (blocker !== undefined) throw cannot('CHANGE_NOT_POSSIBLE', blocker.zh, blocker.en)
+    return {}
+  },
+  async brings(ctx, whole, step) {
+    if (step !== 'approve') return {}
+    const moving = await movingOf(ctx, await ownerOf(ctx, whole), whole.life.answers)
+    const rosters = await atBranch(ctx, moving, (there) => rostersWithin(there, new Scope(moving.path)))
+    const roster = [...rosters.values()].flat()
+    const isNamed = roster.length > 0 && roster.length <= mostNamed
+    return { count: roster.length, ...(isNamed && { names: roster.map(({ name }) => name).join('、') }) }
+  },
+  async moved(ctx, services, whole, added) {
+    await keepRow(ctx, whole)
+    if (!added.some(({ step }) => step === 'accept')) return
+    const moving = await movingOf(ctx, await ownerOf(ctx, whole), whole.life.answers)
+    const document = await documentOf(ctx, whole.life.answers, whole.rows.find(({ step }) => step === 'approve')?.on ?? whole.openedOn)
+    await aboveBoth(ctx, moving, (above) => carryOutChange(above, moving, whole.id, document))
+    ctx.after(() => services.forget())
+  },
+}

@@ -1,0 +1,85 @@
+/** What happens to a transfer on its way: the letter expires, the member dies or goes elsewhere, the branch that awaits them ends. */
+import { randomUUID } from 'node:crypto'
+import { moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { findNode, followMove } from '#modules/directory/organisations'
+import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
+import { stateOf } from '#procedures'
+import { addDays, dayOf } from '#rules'
+import { standingOf } from './outbound.ts'
+import { chosenOf, textOf, travelling } from './row.ts'
+
+const atOnce = 100
+
+export const followOthers: Projection = {
+  name: 'transfers.followOthers',
+  listens: [
+    'members.member.changed',
+    'members.member.transferred',
+    'organisations.organisation.moved',
+    'organisations.organisation.merged',
+    'organisations.organisation.dissolved',
+  ],
+  async apply(ctx, events) {
+    for (const event of events)
+      await followMove(ctx, event, [
+        ['transfers.transfer', 'from_path'],
+        ['transfers.transfer', 'to_path'],
+      ])
+    const ids = events.map(({ subjectId }) => subjectId)
+    const ofPlaces = events.some(({ type }) => type.startsWith('organisations.')) ? sql`or branch_id = any(${ids}::uuid[])` : sql``
+    const touched = await ctx.query(sql`
+      update transfers.transfer set look_on = platform.today() where is_open and (member_id = any(${ids}::uuid[]) ${ofPlaces}) returning id`)
+    if (touched.length > 0) await addJob(ctx, 'transfers.look', {}, { key: 'transfers.look' })
+  },
+  // Looking again changes nothing.
+  async reset() {},
+}
+
+/** The step that the machine owes this case, with what it brings. */
+async function owedIn(ctx: Context, whole: Whole): Promise<[step: string, brought?: Record<string, unknown>] | undefined> {
+  const { life, procedure, offices } = whole
+  const standing = procedure === 'transfer' ? await standingOf(ctx, whole) : undefined
+  if (typeof standing === 'string') return ['lapse', { lapsed: standing }]
+  const until = textOf(life.answers, 'validUntil')
+  if (travelling.includes(stateOf(life)) && until !== '' && until < dayOf(ctx.now)) return ['expire']
+  const branch = stateOf(life) === 'ACCEPTED' ? await chosenOf(ctx, life.answers, 'newBranch') : undefined
+  const isTheirs = ({ ended, path }: { ended: boolean; path: string }) => !ended && path.startsWith(offices.get('receiver')?.path ?? '-')
+  if (branch === undefined || isTheirs(branch)) return undefined
+  const merger = await ctx.find(sql<{ otherId: string }>`
+    select other_id from organisations.change where organisation_id = ${branch.id} and kind = 'MERGE'`)
+  const into = merger && (await findNode(ctx, merger.otherId))
+  return into !== undefined && isTheirs(into)
+    ? ['follow', { newBranch: { entryId: into.id, name: into.name, organisationId: into.id } }]
+    : ['unplace']
+}
+
+async function lookAt(ctx: Context, services: Services, { county, id }: { county: string; id: string }): Promise<void> {
+  const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+  const until = travelling.includes(stateOf(whole.life)) ? textOf(whole.life.answers, 'validUntil') : ''
+  const next = until === '' ? null : sql`greatest(${until}::date, platform.today()) + 1`
+  await ctx.query(sql`update transfers.transfer set look_on = ${next} where county = ${county} and id = ${id}`)
+  const [step, brought] = (await owedIn(ctx, whole)) ?? []
+  if (step !== undefined) await moveByItself(ctx, services, whole, step, randomUUID(), brought)
+}
+
+/** Every night at 00:05, Asia/Shanghai, before what is late is raised; and whenever something has changed. Each case in a transaction of its own. */
+export const look = (services: Services): Job => ({
+  name: 'transfers.look',
+  cron: '5 16 * * *',
+  async steps(within) {
+    const due = await within((ctx) =>
+      ctx.query(sql<{ county: string; id: string }>`
+        select county, id from transfers.transfer where is_open and look_on <= ${dayOf(ctx.now)} limit ${atOnce}`),
+    )
+    for (const one of due)
+      await within((ctx) => lookAt(ctx, services, one)).catch(async (error: unknown) => {
+        services.log.error({ case: one.id, error }, 'a transfer could not be looked at; it is tried again tomorrow')
+        await within((ctx) =>
+          ctx.query(
+            sql`update transfers.transfer set look_on = ${addDays(dayOf(ctx.now), 1)} where county = ${one.county} and id = ${one.id}`,
+          ),
+        )
+      })
+    return due.length === atOnce ? 'again' : undefined
+  },
+})

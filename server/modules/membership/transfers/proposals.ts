@@ -1,0 +1,75 @@
+/** 应转尽转: a floating member who has been at one place for half a year is proposed a transfer, with every answer that is known. Source: FLOW-TRANSFER. */
+import { committeeOf } from '#modules/core/cases'
+import { otherProvinces } from '#contract/codes'
+import type { ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import type { listProposals } from '#contract/membership/transfers'
+import { listSettled } from '#modules/party-life/floating'
+import { findNode } from '#modules/directory/organisations'
+import { type Context, sql, type Task } from '#platform'
+import { findProcedure } from '#procedures/definitions'
+import { cite, dated } from '#rules'
+
+type Proposal = ReturnsOf<typeof listProposals>['items'][number] & { since: string; isTalkedOver: boolean }
+
+/** The caller's own, and those of the branch for which they work. Nobody whose transfer is under way. */
+export async function proposalsFor(ctx: Context): Promise<Proposal[]> {
+  const { post } = ctx.caller
+  const { subjectId } = ctx.account
+  const settled = await listSettled(ctx, subjectId, post !== null && holds(post.role, 'take:case') ? post.node : undefined)
+  if (settled.length === 0) return []
+  const going = await ctx.query(sql<{ memberId: string }>`
+    select member_id from transfers.transfer where is_open and member_id = any(${settled.map(({ memberId }) => memberId)}::uuid[])`)
+  const proposals: Proposal[] = []
+  for (const { memberId, name, homeId, hostId, areaCode, cameOn, since, isTalkedOver } of settled) {
+    const there = going.some((one) => one.memberId === memberId) ? undefined : await destinationOf(ctx, hostId, areaCode)
+    if (there === undefined) continue
+    const [came, source] = [dated(cameOn), cite('FLOW-TRANSFER')]
+    const answers = { member: { memberId, name }, ...there.answers, cause: 'SETTLED' }
+    proposals.push({
+      memberId,
+      name,
+      since,
+      isTalkedOver,
+      branchId: memberId === subjectId ? null : homeId,
+      to: there.to,
+      asksAddressee: hostId === null,
+      why: {
+        zh: `${came.zh}到${there.at.zh}，地点固定，已满半年。${source.zh}`,
+        en: `Came to ${there.at.en} on ${came.en}, and has been at a fixed place for half a year. ${source.en}`,
+      },
+      opening: { procedure: 'transfer', version: findProcedure('transfer')?.version ?? 1, answers },
+    })
+  }
+  return proposals
+}
+
+/** Where somebody is, and to whom their letter would go: the committee of their host, or another province. */
+async function destinationOf(ctx: Context, hostId: string | null, areaCode: string) {
+  if (hostId === null) {
+    const province = areaCode.slice(0, 2)
+    const to = otherProvinces.words[province]
+    return to && { at: to, to, answers: { where: 'OUTSIDE', province } }
+  }
+  const host = await findNode(ctx, hostId)
+  const above = host && (await committeeOf(ctx, host))
+  if (host === undefined || above === undefined) return undefined
+  const committee = { entryId: above.id, name: above.name, organisationId: above.id }
+  return { at: { zh: host.name, en: host.name }, to: { zh: above.name, en: above.name }, answers: { where: 'INSIDE', committee } }
+}
+
+/** It stands on the member's 今天 until they ask, or their branch has talked it over with them. */
+export const proposedTasks = async (ctx: Context): Promise<Task[]> =>
+  (await proposalsFor(ctx))
+    .filter(({ isTalkedOver }) => !isTalkedOver)
+    .map(({ memberId, to, since }) => ({
+      key: `transfers ${memberId}`,
+      kind: 'transfers.proposed',
+      title: { zh: `建议把组织关系转到${to.zh}`, en: `You could transfer to ${to.en}` },
+      note: { zh: '您在那里已满半年。申请已经填好，看一眼就能交。', en: 'You have been there for half a year. The form is filled in.' },
+      act: { zh: '看一看', en: 'Have a look' },
+      href: '/transfers',
+      postId: null,
+      since,
+      due: null,
+    }))

@@ -1,0 +1,83 @@
+/** What all three kinds of transfer share: the row by which a case is found, and what stands in the way of taking somebody in. */
+import { transfersMembers, type Whole } from '#modules/core/cases'
+import { findNode } from '#modules/directory/organisations'
+import { cannot, type Context, DomainError, type Node, put } from '#platform'
+import { type Answers, dueHere, isChosen, isMember, remindDaysOf, stateOf } from '#procedures'
+import { addDays, dated, dayOf } from '#rules'
+
+/** A text or a day; empty where nothing was answered. */
+export const textOf = (answers: Answers, key: string): string => (typeof answers[key] === 'string' ? answers[key] : '')
+
+export const chosenOf = (ctx: Context, answers: Answers, key: string): Promise<Node | undefined> =>
+  isChosen(answers[key]) ? findNode(ctx, answers[key].entryId) : Promise.resolve(undefined)
+
+export const memberIdOf = (answers: Answers): string | null => (isMember(answers['member']) ? answers['member'].memberId : null)
+
+/** The organisation whose case it is. */
+export async function ownerOf(ctx: Context, { organisationId }: Whole): Promise<Node> {
+  const node = organisationId === null ? undefined : await findNode(ctx, organisationId)
+  if (node === undefined) throw new DomainError('NOT_FOUND')
+  return node
+}
+
+/** States in which a letter is on its way, and expires. */
+export const travelling: readonly string[] = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY']
+/** Nothing goes on here by itself. */
+export const stranded: readonly string[] = ['RETURNED', 'EXPIRED']
+
+/** Brings the row to what the case says. @param letterHash of a letter from outside */
+export async function keepRow(ctx: Context, whole: Whole, letterHash: Buffer | null = null): Promise<void> {
+  const { county, id, defined, life, closedOn, procedure, rows, offices } = whole
+  const state = stateOf(life)
+  const { path } = await ownerOf(ctx, whole)
+  const isOpen = closedOn === null
+  const validUntil = travelling.includes(state) ? textOf(life.answers, 'validUntil') : ''
+  const due = dueHere(defined, life)?.day
+  const [soon = 0] = remindDaysOf('TRF-TIMES.daysBefore', { on: whole.openedOn, at: county })
+  const days = [due && addDays(due, 1), validUntil && addDays(validUntil, -soon), stranded.includes(state) && dayOf(ctx.now)]
+  const isAsked = state !== 'RETURNED' && rows.some((row) => row.state === 'SENT')
+  const comes = procedure === 'transfer-in'
+  await ctx.query(
+    put('transfers.transfer', ['county', 'id'], {
+      county,
+      id,
+      isOpen,
+      memberId: isOpen ? memberIdOf(life.answers) : null,
+      fromPath: comes ? null : path,
+      toPath: comes || isAsked ? (offices.get('receiver')?.path ?? null) : null,
+      branchId: state === 'ACCEPTED' ? (offices.get('home')?.id ?? null) : null,
+      stuckOn: days.filter((day): day is string => typeof day === 'string' && day !== '').toSorted()[0] ?? null,
+      lookOn: validUntil === '' ? null : addDays(validUntil, 1),
+      letterHash,
+    }),
+  )
+}
+
+/** The night may not have looked at it yet. @throws DomainError WRONG_STATE */
+export function refuseExpired(ctx: Context, { life }: Whole): void {
+  const until = textOf(life.answers, 'validUntil')
+  if (until >= dayOf(ctx.now)) return
+  const { zh, en } = dated(until)
+  throw cannot(
+    'WRONG_STATE',
+    `介绍信有效期到${zh}，已经过期，请转出党委重开。`,
+    `The letter was valid until ${en}. Ask the sending committee for a new one.`,
+  )
+}
+
+/** The branch at which somebody is awaited. @throws DomainError WRONG_STATE when it has ended, or is another committee's by now */
+export async function awaitedAt(ctx: Context, { life, offices }: Whole): Promise<Node> {
+  const branch = await chosenOf(ctx, life.answers, 'newBranch')
+  if (branch?.ended === false && branch.path.startsWith(offices.get('receiver')?.path ?? '-')) return branch
+  throw cannot(
+    'WRONG_STATE',
+    '接收支部已经撤销或调整，请接收党委点“改编别的支部”。',
+    'The receiving branch has ended or was moved. Ask the receiving committee to choose another.',
+  )
+}
+
+/** @throws DomainError KIND_NOT_APPLICABLE */
+export function mustBeCommittee(node: Node | null): Node {
+  if (node !== null && transfersMembers(node)) return node
+  throw cannot('KIND_NOT_APPLICABLE', '这件事由基层党委办理，请交给上级党委。', 'A committee does this; please hand it to yours.')
+}

@@ -1,0 +1,37 @@
+/** Whom to ring: people expected at a gathering soon, or asked to rate each other, whom neither the app nor a text message reaches. A list; nobody ticks anything. */
+import type { listToRing as contract } from '#contract/party-life/duties'
+import type { ReturnsOf } from '#contract/operation'
+import { awaitedAt } from '#modules/party-life/meetings'
+import { type Context, type Node, reachedByPhone } from '#platform'
+import { ratingNow } from '#modules/party-life/reviews'
+
+/** What everybody can be told of otherwise is left out. */
+export async function listToRing(ctx: Context, node: Node): Promise<ReturnsOf<typeof contract>> {
+  const [awaited, rating] = [await awaitedAt(ctx, node), await ratingNow(ctx, node)]
+  const reached = await reachedByPhone(ctx, [...new Set([...awaited, ...(rating?.people ?? [])].map(({ memberId }) => memberId))])
+  const unreached = <Person extends { memberId: string; name: string }>(people: readonly Person[]) =>
+    people.filter(({ memberId }) => !reached.has(memberId))
+  const gatherings = Map.groupBy(unreached(awaited), ({ gatheringId }) => gatheringId)
+  const named = (people: readonly { memberId: string; name: string }[]) => people.map(({ memberId, name }) => ({ memberId, name }))
+  const voters = named(unreached(rating?.people ?? []))
+  const items = [...gatherings].flatMap(([id, people]) =>
+    people.slice(0, 1).map(({ title, plannedStart, place, calledOff }) => ({
+      id,
+      review: null,
+      title,
+      plannedStart,
+      place,
+      calledOff,
+      people: named(people),
+    })),
+  )
+  const review = { id: node.id, review: rating?.year ?? '', title: '', plannedStart: null, place: '', calledOff: false, people: voters }
+  const all = voters.length === 0 ? items : [review, ...items]
+  ctx.audit({
+    operation: 'duties.listToRing',
+    county: node.county,
+    subjectId: null,
+    rows: all.reduce((sum, { people }) => sum + people.length, 0),
+  })
+  return { items: all }
+}

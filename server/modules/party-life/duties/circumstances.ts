@@ -1,0 +1,100 @@
+/** What the duties of organisations are computed from, loaded for many at once. */
+import { heldSegments, recordsFrom } from '#modules/party-life/meetings'
+import { talliesOf } from '#modules/directory/members'
+import { findGoLiveDay, type OrganisationFacts } from '#modules/directory/organisations'
+import { type Context, sql } from '#platform'
+import { type ClosedReview, closedReviews } from '#modules/party-life/reviews'
+import { addDays, type Circumstances, committeesOf, dayOf, type OnRecord, recordsLookedAt } from '#rules'
+
+export interface Looked {
+  organisation: OrganisationFacts
+  circumstances: Circumstances
+  record: OnRecord[]
+}
+
+/** Adds members and what is on record to these organisations: one query for the members, one for each county's gatherings. */
+export async function lookAt(ctx: Context, organisations: readonly OrganisationFacts[], today = dayOf(ctx.now)): Promise<Looked[]> {
+  const [members, held, reviews, begun, goLiveOn] = await Promise.all([
+    countMembers(ctx, organisations),
+    listHeld(ctx, organisations, today),
+    closedReviews(ctx, organisations, recordsLookedAt(today).from.slice(0, 4)),
+    recordsFrom(ctx, organisations),
+    findGoLiveDay(ctx),
+  ])
+  return organisations.map((organisation) => ({
+    organisation,
+    circumstances: {
+      ...circumstancesOf(organisation, members.get(organisation.id) ?? { full: 0, all: 0 }, today),
+      recordsFrom: begun.get(organisation.id) ?? today,
+      goLiveOn,
+    },
+    record: withReviews(held.get(organisation.id) ?? [], reviews.get(organisation.id) ?? []),
+  }))
+}
+
+/** A review that was closed counts for the year it is of, once: also when no gathering on record bears its name. */
+function withReviews(held: OnRecord[], reviews: readonly ClosedReview[]): OnRecord[] {
+  const kind = 'DEMOCRATIC_REVIEW'
+  const years = held.filter((segment) => segment.kind === kind && segment.valid).map(({ heldOn }) => heldOn.slice(0, 4))
+  const others = reviews.filter(({ year }) => !years.includes(year))
+  return [
+    ...held,
+    ...others.map(({ year, gatheringId }) => ({
+      gatheringId,
+      groupId: null,
+      kind,
+      heldOn: `${year}-12-31`,
+      valid: true,
+      lateEntry: false,
+    })),
+  ]
+}
+
+function circumstancesOf(
+  organisation: OrganisationFacts,
+  counts: Circumstances['counts'],
+  today: string,
+): Omit<Circumstances, 'recordsFrom'> {
+  const { county, kind, units, establishedOn, dissolvedOn, terms, groups, exceptions } = organisation
+  const term = terms.findLast(({ startOn }) => startOn <= today)
+  const inOffice = (seat: { from: string; until: string | null }) => seat.from <= today && (seat.until === null || seat.until >= today)
+  return {
+    county,
+    kind,
+    units,
+    establishedOn,
+    dissolvedOn,
+    counts,
+    exceptions,
+    term: term === undefined ? null : { ...term, seats: term.seats.filter(inOffice) },
+    committees: committeesOf(terms),
+    groups: groups.map((group) => ({
+      from: group.establishedOn,
+      until: group.dissolvedOn === null ? null : addDays(group.dissolvedOn, -1),
+    })),
+  }
+}
+
+async function countMembers(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<Map<string, Circumstances['counts']>> {
+  const named = sql`select * from unnest(${organisations.map((o) => o.county)}::text[], ${organisations.map((o) => o.id)}::uuid[])`
+  const rows = await ctx.query(sql<{ id: string; full: number; all: number }>`
+    select organisation_id as id, full_members as full, members as "all" from (${talliesOf(named)}) t`)
+  return new Map(rows.map(({ id, full, all }) => [id, { full, all }]))
+}
+
+async function listHeld(ctx: Context, organisations: readonly OrganisationFacts[], today: string): Promise<Map<string, OnRecord[]>> {
+  const { from, until } = recordsLookedAt(today)
+  const counties = Map.groupBy(organisations, ({ county }) => county)
+  const segments = await Promise.all(
+    [...counties].map(([county, of]) =>
+      heldSegments(
+        ctx,
+        county,
+        of.map(({ id }) => id),
+        from,
+        until,
+      ),
+    ),
+  )
+  return Map.groupBy(segments.flat(), ({ organisationId }) => organisationId)
+}

@@ -1,0 +1,68 @@
+/** Duties apply from the go-live day. The branch is ten years older and has had officers here for a year. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listDuties } from '#contract/party-life/duties'
+import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { addMonths, type Circumstances, dayOf, dutiesOf } from '#rules'
+import { hereSince } from '../../../test/gathering.ts'
+
+const today = dayOf(new Date())
+let app: OpenTestHouse
+let department: Person
+
+beforeAll(async () => {
+  app = await openTestHouse()
+  department = await app.signIn('ORG_DEPARTMENT', '省委')
+  await app.addMembers('甲村党支部', 3)
+  await hereSince(app, app.node('甲村党支部'), addMonths(today, -12))
+})
+afterAll(() => app.close())
+
+async function missedAfterSetting(day: string): Promise<string[]> {
+  await department.call(putGoLiveDay, { params: { organisationId: app.node('省委').id }, body: { day } })
+  await app.catchUp()
+  const query = { state: 'MISSED', ruleId: 'MEET-THEME' } as const
+  const { items } = await department.call(listDuties, { params: { organisationId: app.node('甲村党支部').id }, query })
+  return items.map(({ period }) => period).toSorted()
+}
+
+test('changing the go-live day recomputes which months were missed', async () => {
+  const params = { organisationId: app.node('省委').id }
+  expect(await department.call(getGoLiveDay, { params })).toEqual({ day: null })
+  const month = addMonths(today, -4).slice(0, 7)
+  expect((await missedAfterSetting(`${month}-01`))[0]).toBe(month)
+  expect(await missedAfterSetting(today)).toEqual([])
+  expect(await department.call(getGoLiveDay, { params })).toEqual({ day: today })
+})
+
+test('the department of a lower organisation cannot set it', async () => {
+  const county = await app.signIn('ORG_DEPARTMENT', '甲县委')
+  const request = { params: { organisationId: app.node('甲县委').id }, body: { day: today } }
+  expect(await county.refusal(putGoLiveDay, request)).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
+})
+
+const branch: Circumstances = {
+  county: '532530',
+  kind: 'BRANCH',
+  units: [],
+  establishedOn: '1985-07-01',
+  dissolvedOn: null,
+  counts: { full: 5, all: 5 },
+  term: null,
+  committees: [],
+  groups: [],
+  exceptions: [],
+  recordsFrom: '2020-01-01',
+}
+
+test.each([
+  ['is asked for when half of it remains', '2026-03-05', '2026-03-10', false, 'UPCOMING'],
+  ['is not asked for when less remains', '2026-03-20', '2026-03-28', false, 'NOT_APPLICABLE'],
+  ['is never missed', '2026-03-05', '2026-06-01', false, 'NOT_APPLICABLE'],
+  ['counts a meeting that was held', '2026-03-20', '2026-03-28', true, 'MET'],
+  ['is a normal month when go-live is its first day', '2026-03-01', '2026-06-01', false, 'MISSED'],
+])('the month that is running on the go-live day %s', (_, goLiveOn, day, isHeld, state) => {
+  const held = { gatheringId: 'g', groupId: null, kind: 'THEME_DAY', heldOn: '2026-03-25', valid: true, lateEntry: false }
+  const [first] = dutiesOf({ ...branch, goLiveOn }, isHeld ? [held] : [], day).filter(({ ruleId }) => ruleId === 'MEET-THEME')
+  expect(first).toMatchObject({ period: '2026-03', state })
+})

@@ -1,0 +1,135 @@
+/** Reading duties inside a scope: lists, counts, and sums for the screens. */
+import type { z } from 'zod'
+import { type Duty, dutyGroups, dutyStates, type listDuties, type summariseDuties } from '#contract/party-life/duties'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { namesOf } from '#modules/directory/organisations'
+import { type Context, type Counted, isDay, type Node, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
+import { addDays, addMonths, citationIn, dayOf, findRule, kindFor, wordingOf } from '#rules'
+
+type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind'> & { path: string }
+
+interface Cursor {
+  path: string
+  periodEnd: string
+  ruleId: string
+}
+
+const encode = ({ path, periodEnd, ruleId }: Cursor) => Buffer.from(`${path} ${periodEnd} ${ruleId}`).toString('base64url')
+
+function decode(cursor: string): Cursor {
+  const parts = /^((?:[0-9a-z]+\/)+) (\d{4}-\d\d-\d\d) ([A-Z0-9-]+)$/.exec(Buffer.from(cursor, 'base64url').toString())
+  const [, path = '', periodEnd, ruleId = ''] = parts ?? []
+  if (!isDay(periodEnd)) throw wrongCursor()
+  return { path, periodEnd, ruleId }
+}
+
+/**
+ * What a rule is called, what meets it and where it comes from; a rule that has left `rules.json` is called by its id.
+ * @param version the wording a duty was judged by; without, the general one
+ */
+export const named = (ruleId: string, version = '') => {
+  const found = wordingOf(ruleId, version) ?? findRule(ruleId)
+  return { ruleName: found?.name_zh ?? ruleId, kind: kindFor(ruleId), citation: found === undefined ? '' : citationIn(found).zh }
+}
+
+const statesOf = (asked: NonNullable<QueryOf<typeof listDuties>['state']>): readonly string[] =>
+  asked === 'DONE' || asked === 'OPEN' || asked === 'ASKED' ? dutyGroups[asked] : [asked]
+
+/** Duties of this node, or of it and everything below: one organisation after another, each with the latest period first. */
+export async function list(ctx: Context, node: Node, query: QueryOf<typeof listDuties>): Promise<ReturnsOf<typeof listDuties>> {
+  const after = query.cursor === undefined ? undefined : decode(query.cursor)
+  const conditions: RawBuilder<boolean>[] = [
+    query.reach === 'own' ? sql<boolean>`county = ${node.county} and organisation_id = ${node.id}` : new Scope(node.path).covers(sql`path`),
+    ...(query.state === undefined ? [] : [sql<boolean>`state = any(${statesOf(query.state)}::text[])`]),
+    // Said once more in the words of the partial index.
+    ...(query.state === 'DUE_SOON' || query.state === 'MISSED' ? [sql<boolean>`state in ('DUE_SOON', 'MISSED')`] : []),
+    ...(query.ruleId === undefined ? [] : [sql<boolean>`rule_id = ${query.ruleId}`]),
+    ...(query.endsIn === undefined
+      ? []
+      : [
+          sql<boolean>`period <> '-' and period_end between ${`${query.endsIn}-01`} and ${addDays(addMonths(`${query.endsIn}-01`, 1), -1)}`,
+        ]),
+    ...(query.period === undefined ? [] : [sql<boolean>`period = ${query.period}`]),
+    ...(query.from === undefined ? [] : [sql<boolean>`period_end >= ${query.from}`]),
+    ...(query.until === undefined ? [] : [sql<boolean>`period_start <= ${query.until}`]),
+    ...(after === undefined
+      ? []
+      : [
+          sql<boolean>`path >= ${after.path} and (path > ${after.path} or period_end < ${after.periodEnd}
+            or (period_end = ${after.periodEnd} and rule_id > ${after.ruleId}))`,
+        ]),
+  ]
+  const rows = await ctx.query(sql<Row>`
+    select organisation_id, county, path, rule_id, period, period_start, period_end, state, required, done, gathering_ids, why, rule_version
+    from duties.duty where ${sql.join(conditions, sql` and `)} order by path, period_end desc, rule_id limit ${query.limit + 1}`)
+  const shown = rows.slice(0, query.limit)
+  const last = rows.length > query.limit ? shown.at(-1) : undefined
+  const names = await namesOf(ctx, [...new Set(shown.map((row) => row.organisationId))])
+  return {
+    items: shown.map(({ path: _path, ...row }) => ({
+      ...row,
+      ...named(row.ruleId, row.ruleVersion),
+      organisationName: names.get(row.organisationId) ?? '',
+    })),
+    next: last === undefined ? null : encode(last),
+  }
+}
+
+export interface YearBelow {
+  organisationId: string
+  path: string
+  ruleId: string
+  required: number
+  done: number
+  missed: number
+}
+
+/** What a year asked of each organisation here and below, rule by rule, in the order of their paths. */
+export const sumYear = (ctx: Context, node: Node, year: number): Promise<YearBelow[]> =>
+  ctx.query(sql<YearBelow>`
+    select organisation_id, path, rule_id, sum(required)::int as required, sum(done)::int as done,
+      (count(*) filter (where state = 'MISSED'))::int as missed
+    from duties.duty where ${new Scope(node.path).covers(sql`path`)} and period <> '-' and period_end between ${`${year}-01-01`} and ${`${year}-12-31`}
+    group by 1, 2, 3 order by path, rule_id`)
+
+/** How many duties of the periods that hold a day are in which state, at this node and below. No names, no order of merit. */
+export async function summarise(ctx: Context, node: Node, on: string | undefined): Promise<ReturnsOf<typeof summariseDuties>> {
+  const day = on ?? dayOf(ctx.now)
+  const rows = await ctx.query(sql<{ ruleId: string; period: string; state: (typeof dutyStates)[number]; count: number }>`
+    select rule_id, period, state, count(*)::int as count from duties.duty
+    where ${new Scope(node.path).covers(sql`path`)} and ((period = '-' and ${on === undefined}) or (period <> '-' and period_end >= ${day} and period_start <= ${day}))
+    group by 1, 2, 3 order by 1, 2`)
+  const groups = Map.groupBy(rows, ({ ruleId, period }) => `${ruleId} ${period}`)
+  return {
+    items: [...groups.values()].flatMap((of) => {
+      const [first] = of
+      if (first === undefined) return []
+      const rule = named(first.ruleId)
+      const none = Object.fromEntries(dutyStates.map((state) => [state, 0])) as Record<(typeof dutyStates)[number], number>
+      const counts = of.reduce((sofar, { state, count }) => ({ ...sofar, [state]: count }), none)
+      return [{ ruleId: first.ruleId, ...rule, period: first.period, counts }]
+    }),
+  }
+}
+
+/** A duty belongs to the month in which its period ends; standing ones belong to none. What does not apply or is excepted is not counted. */
+export const measures: readonly Counted[] = [
+  {
+    span: 'month',
+    rows: (among) => sql`
+      select d.county, d.organisation_id, to_char(d.period_end, 'YYYY-MM') as period, m.measure, count(*) as value
+      from duties.duty d
+      join (values ('dutiesMet', ${dutyGroups.DONE}::text[]), ('dutiesDue', ${dutyGroups.OPEN}::text[]), ('dutiesMissed', array['MISSED'])) m(measure, states)
+        on d.state = any(m.states)
+      where d.period <> '-' and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}
+      group by 1, 2, 3, 4`,
+  },
+  {
+    // As `dayMet` says.
+    span: 'day',
+    rows: (among, since) => sql`
+      select d.county, d.organisation_id, to_char(greatest(d.met_on, date_trunc('month', d.period_end)::date), 'YYYY-MM-DD') as period, 'day.dutiesMet' as measure, 1 as value
+      from duties.duty d
+      where d.period <> '-' and d.met_on is not null and d.period_end >= ${since} and ${among === undefined ? sql`true` : sql`(d.county, d.organisation_id) in (${among})`}`,
+  },
+]

@@ -1,0 +1,121 @@
+/**
+ * Keeps `duties.duty` equal to what the pure function says of the records. Computing is cheap and always whole for an organisation;
+ * only what differs is written, so that computing again what has not changed writes nothing and tells nobody.
+ */
+import { factsAfter, factsOf, type OrganisationFacts } from '#modules/directory/organisations'
+import { type Context, put, relation, sql } from '#platform'
+import { dayOf, dutiesOf, kindsWithDuties, lookAgainOn, type OwedDuty } from '#rules'
+import { lookAt } from './circumstances.ts'
+
+/** Organisations computed together. */
+export const atOnce = 250
+
+/** Held while duties are computed, so that what was read first is not written last. */
+const oneAtATime = 7_306_001
+
+/** Computes the duties of these organisations again; those that have none are left out. */
+export async function recompute(ctx: Context, organisationIds: readonly string[]): Promise<void> {
+  if (organisationIds.length === 0) return
+  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
+  for (let from = 0; from < organisationIds.length; from += atOnce) {
+    await settle(ctx, await factsOf(ctx, organisationIds.slice(from, from + atOnce), kindsWithDuties))
+  }
+}
+
+/** Computes the duties of all organisations again. */
+export async function recomputeAll(ctx: Context): Promise<void> {
+  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
+  for (let path = ''; ;) {
+    const organisations = await factsAfter(ctx, path, kindsWithDuties, atOnce)
+    const last = organisations.at(-1)
+    if (last === undefined) return
+    await settle(ctx, organisations)
+    path = last.path
+  }
+}
+
+/** Deletes the duties stored under these keys, and tells the counters. */
+export async function forget(ctx: Context, keys: readonly { county: string; id: string }[]): Promise<void> {
+  if (keys.length === 0) return
+  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
+  const these = sql`(county, organisation_id) in (select * from unnest(${keys.map(({ county }) => county)}::text[], ${keys.map(({ id }) => id)}::uuid[]))`
+  await ctx.query(sql`delete from duties.outlook where ${these}`)
+  const deleted = await ctx.query(sql<{ county: string; id: string; path: string; months: string[] }>`
+    with deleted as (delete from duties.duty where ${these} returning *)
+    select county, organisation_id as id, min(path) as path, array_agg(distinct to_char(period_end, 'YYYY-MM')) as months
+    from deleted where period <> '-' group by 1, 2`)
+  for (const { county, id, path, months } of deleted)
+    ctx.emit({ type: 'duties.organisation.recomputed', county, nodeId: id, path, subjectId: id, data: { months, days: [] } })
+}
+
+type Row = Omit<OwedDuty, 'sentence'> & { county: string; organisationId: string; path: string; why: OwedDuty['sentence'] }
+
+const keyOf = ({ organisationId, ruleId, period }: Pick<Row, 'organisationId' | 'ruleId' | 'period'>) =>
+  `${organisationId} ${ruleId} ${period}`
+/** All of a row in a fixed order; jsonb does not keep the order of its keys. */
+const contentOf = (row: Row) =>
+  JSON.stringify([
+    row.path,
+    row.periodStart,
+    row.periodEnd,
+    row.state,
+    row.required,
+    row.done,
+    row.metOn,
+    row.gatheringIds,
+    row.why.zh,
+    row.why.en,
+    row.ruleVersion,
+  ])
+
+/** The day on which it is counted as met in the month in which it ends; what was done before that month is met from its first day. */
+const dayMet = ({ metOn, periodEnd }: Pick<Row, 'metOn' | 'periodEnd'>): string[] => {
+  const first = `${periodEnd.slice(0, 7)}-01`
+  return metOn === null ? [] : [metOn > first ? metOn : first]
+}
+
+/** Brings the stored duties of these organisations to what they are today, and tells of each that changed. */
+async function settle(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<void> {
+  if (organisations.length === 0) return
+  const today = dayOf(ctx.now)
+  const [looked, stored] = await Promise.all([lookAt(ctx, organisations), listStored(ctx, organisations)])
+  const outlook: string[] = []
+  const due = looked.flatMap(({ organisation, circumstances, record }) => {
+    const duties = dutiesOf(circumstances, record, today)
+    outlook.push(lookAgainOn(circumstances, duties, today))
+    const { county, id: organisationId, path } = organisation
+    return duties.map(({ sentence: why, ...duty }): Row => ({ county, organisationId, path, ...duty, why }))
+  })
+  const kept = new Map(stored.map((row) => [keyOf(row), row]))
+  const changed = due.filter((row) => {
+    const before = kept.get(keyOf(row))
+    return before === undefined || contentOf(before) !== contentOf(row)
+  })
+  const stays = new Set(due.map(keyOf))
+  const gone = stored.filter((row) => !stays.has(keyOf(row)))
+  const looks = organisations.map(({ county, id: organisationId, path }, n) => ({ county, organisationId, path, lookAgainOn: outlook[n] }))
+  await Promise.all([
+    ctx.query(put('duties.duty', ['county', 'organisationId', 'ruleId', 'period'], changed)),
+    ctx.query(sql`
+      delete from duties.duty d using ${relation('duties.duty', gone)} g
+      where (d.county, d.organisation_id, d.rule_id, d.period) = (g.county, g.organisation_id, g.rule_id, g.period)`),
+    // When the calendar may change each of these.
+    ctx.query(sql`${put('duties.outlook', ['county', 'organisationId'], looks)}
+      where (duties.outlook.path, duties.outlook.look_again_on) is distinct from (excluded.path, excluded.look_again_on)`),
+  ])
+  const touched = Map.groupBy([...changed, ...gone], ({ organisationId }) => organisationId)
+  for (const { id, county, path } of organisations) {
+    const rows = touched.get(id)
+    if (rows === undefined) continue
+    const counted = rows.filter(({ period }) => period !== '-')
+    const months = [...new Set(counted.map(({ periodEnd }) => periodEnd.slice(0, 7)))].sort()
+    const days = [...new Set(counted.flatMap((row) => [row, kept.get(keyOf(row)) ?? row].flatMap(dayMet)))].sort()
+    ctx.emit({ type: 'duties.organisation.recomputed', county, nodeId: id, path, subjectId: id, data: { months, days } })
+  }
+}
+
+const listStored = (ctx: Context, organisations: readonly OrganisationFacts[]): Promise<Row[]> =>
+  ctx.query(sql<Row>`
+    select county, organisation_id, path, rule_id, period, period_start, period_end, state, required, done, met_on, gathering_ids, why, rule_version
+    from duties.duty
+    where county = any(${[...new Set(organisations.map(({ county }) => county))]}::text[]) and organisation_id = any(${organisations.map(({ id }) => id)}::uuid[])`)

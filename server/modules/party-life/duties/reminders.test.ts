@@ -1,0 +1,313 @@
+/**
+ * Given a branch whose month ends, then its secretary is told in time with the cheapest way, by the ways they chose and by no other, members
+ * only of what concerns them, whoever has no phone stands on a list to ring, and the superior sees whom to help once the period is over.
+ *
+ * Seen to fail: with a device told after it was signed out, and with duties that are still open on the to-help list.
+ */
+import { createDecipheriv, createECDH, hkdfSync, randomBytes, randomUUID } from 'node:crypto'
+import { createServer, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listToHelp, listToRing } from '#contract/party-life/duties'
+import { listSessions, revokeSession } from '#contract/portal/identity'
+import { askLeave } from '#contract/party-life/attendance'
+import { cancelGathering, notifyGathering, putGathering } from '#contract/party-life/meetings'
+import { getChannels, listNotifications, putNotificationChoices, putPush, putSms, removePush } from '#contract/portal/notifications'
+import { openRatings, putReview } from '#contract/party-life/reviews'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { Channels, type Context, type Node, notify, sendDigests, sql, transact } from '#platform'
+import { addDays, addMonths, dayOf } from '#rules'
+import { beginThemeDay, hereSince, holdThemeDay } from '../../../test/gathering.ts'
+import { remind } from './jobs.ts'
+import { recompute } from './recompute.ts'
+
+let home: OpenTestHouse
+let secretary: Person
+let recorder: Person
+const branch = (): Node => home.node('甲村党支部')
+const at = <T>(moment: Date, work: (ctx: Context) => Promise<T>) => transact(home.house.jobsPool, work, { now: moment })
+const nine = (day: string) => new Date(`${day}T09:10:00+08:00`)
+const inbox = async (person: Person) => (await person.call(listNotifications, { query: { limit: 200 } })).items
+
+const today = dayOf(new Date())
+/** The end of the month after this one, so that what is planned for it lies ahead. */
+const end = addDays(`${addMonths(today, 2).slice(0, 7)}-01`, -1)
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  secretary = await home.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
+  recorder = await home.signIn('RECORDER', branch(), { name: '王记录' })
+  await home.catchUp()
+})
+afterAll(() => home.close())
+
+async function planFor(day: string, title: string, kind: 'PARTY_LECTURE' | 'THEME_DAY' | 'GENERAL_MEETING') {
+  const params = { organisationId: branch().id, gatheringId: randomUUID() }
+  const body = {
+    title,
+    segments: [{ id: randomUUID(), kind }],
+    mode: 'ONSITE' as const,
+    place: '活动室',
+    plannedStart: `${day}T19:30:00+08:00`,
+  }
+  await recorder.call(putGathering, { params, body })
+  return params
+}
+
+const reminded = async (day: string, kind = '主题党日') => {
+  await at(nine(day), (ctx) => recompute(ctx, [branch().id]))
+  await at(nine(day), remind)
+  return (await inbox(secretary)).filter(({ kind: of, title }) => of === 'duties.reminder' && title.zh.includes(kind))
+}
+
+test('the secretary is told seven days and one day before the end, each time with the cheapest way in one sentence', async () => {
+  const member = await home.signIn('MEMBER', branch())
+  expect(await reminded(addDays(end, -8))).toEqual([])
+  const [first, ...others] = await reminded(addDays(end, -7))
+  expect(others).toEqual([])
+  expect(first?.title.zh).toBe(`请在${end}前开展主题党日`)
+  expect(first?.body.zh).toMatch(/^没有可以合开的活动，建议安排在\d+月\d+日开展主题党日。\d{4}年\d+月应开展主题党日1次.*第十六条$/)
+  expect(first?.because.zh).toContain('期末前7天提醒一次')
+  expect(first?.href).toMatch(/^\/meetings\/plan\?kind=THEME_DAY&day=\d{4}-\d\d-\d\d$/)
+
+  const lecture = await planFor(end, '边疆治理党课', 'PARTY_LECTURE')
+  const second = (await reminded(addDays(end, -1))).find(({ id }) => id !== first?.id)
+  expect(second?.body.zh).toMatch(/^最省事：和\d+月\d+日“边疆治理党课”合开，加上这一项就行。/)
+  expect(second?.href).toBe(`/meetings/${branch().id}/${lecture.gatheringId}/edit?kind=THEME_DAY`)
+  expect(await reminded(addDays(end, -1))).toHaveLength(2)
+  // Nobody is told without being told why; a member hears nothing of what the branch owes.
+  const said = { zh: '有事', en: 'Something' }
+  const silent = {
+    accountId: member.accountId,
+    kind: 'duties.reminder',
+    title: said,
+    body: said,
+    because: { zh: '', en: '' },
+    href: '/',
+    once: 'x',
+  }
+  await expect(home.inside((ctx) => notify(ctx, [silent]))).rejects.toThrow('notification_says_why')
+  expect(await inbox(member)).toEqual([])
+})
+
+/** A push service: keeps what it is posted, and answers as told. */
+async function openPushService() {
+  const posted: { path: string; authorization: string; body: Buffer }[] = []
+  let status = 201
+  const server: Server = createServer((request, answer) => {
+    const parts: Buffer[] = []
+    request.on('data', (part: Buffer) => parts.push(part))
+    request.on('end', () => {
+      posted.push({ path: request.url ?? '', authorization: request.headers.authorization ?? '', body: Buffer.concat(parts) })
+      answer.writeHead(status).end()
+    })
+  })
+  await new Promise<void>((ready) => void server.listen(0, '127.0.0.1', ready))
+  const base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  return {
+    posted,
+    answerWith: (code: number) => void (status = code),
+    post: (url: string, init: RequestInit) => fetch(url.replace('https://fcm.googleapis.com', base), init),
+    close: () => new Promise((closed) => void server.close(closed)),
+  }
+}
+
+/** A browser that subscribed: its keys open what was pushed (RFC 8188, 8291). */
+function newBrowser(name: string) {
+  const pair = createECDH('prime256v1')
+  const publicKey = pair.generateKeys()
+  const auth = randomBytes(16)
+  const hkdf = (key: Buffer, salt: Buffer, info: Buffer, length: number) => Buffer.from(hkdfSync('sha256', key, salt, info, length))
+  return {
+    subscription: {
+      endpoint: `https://fcm.googleapis.com/fcm/send/${name}`,
+      keys: { p256dh: publicKey.toString('base64url'), auth: auth.toString('base64url') },
+    },
+    open(body: Buffer): unknown {
+      const [salt, sender, sealed] = [body.subarray(0, 16), body.subarray(21, 86), body.subarray(86)]
+      const info = Buffer.concat([Buffer.from('WebPush: info\0'), publicKey, sender])
+      const key = hkdf(pair.computeSecret(sender), auth, info, 32)
+      const open = createDecipheriv(
+        'aes-128-gcm',
+        hkdf(key, salt, Buffer.from('Content-Encoding: aes128gcm\0'), 16),
+        hkdf(key, salt, Buffer.from('Content-Encoding: nonce\0'), 12),
+      )
+      open.setAuthTag(sealed.subarray(-16))
+      const text = Buffer.concat([open.update(sealed.subarray(0, -16)), open.final()])
+      return JSON.parse(text.subarray(0, text.lastIndexOf(2)).toString())
+    },
+  }
+}
+
+test('the digest leaves by the ways that were chosen, says only that there is something, and stops where one signed out', async () => {
+  const service = await openPushService()
+  const { secrets } = home.house.services
+  const channels = new Channels(
+    secrets,
+    { send: async (phone, text) => void home.messages.push({ phone, text }) },
+    'https://yigongli.example',
+    service.post,
+  )
+  const digestAt = (now: Date) => sendDigests((work) => at(now, work), channels)
+  const digest = (day: string) => digestAt(nine(day))
+  const tell = (zh: string) => {
+    const said = { zh, en: zh }
+    const kind = 'duties.reminder'
+    return home.inside((ctx) =>
+      notify(ctx, [{ accountId: secretary.accountId, kind, title: said, body: said, because: said, href: '/', once: randomUUID() }]),
+    )
+  }
+  try {
+    const browser = newBrowser('one')
+    expect(await secretary.call(getChannels)).toMatchObject({ push: false, sms: false, messages: [], onlyShown: false })
+    expect(
+      await secretary.refusal(putPush, { body: { ...browser.subscription, endpoint: 'https://elsewhere.example/hook' } }),
+    ).toMatchObject({ status: 400, fields: [{ path: 'body.endpoint' }] })
+    await secretary.call(putPush, { body: browser.subscription })
+    await secretary.call(putPush, { body: browser.subscription })
+    const { push, pushKey } = await secretary.call(getChannels)
+    expect([push, Buffer.from(pushKey, 'base64url').length]).toEqual([true, 65])
+
+    // The reminders of the first test are waiting: one push for all of them, and none by night.
+    await digestAt(new Date(`${today}T22:00:00+08:00`))
+    expect(service.posted).toEqual([])
+    await digest(today)
+    await digest(today)
+    expect(service.posted).toHaveLength(1)
+    const [{ path, authorization, body } = { path: '', authorization: '', body: Buffer.alloc(0) }] = service.posted
+    expect([path, authorization.includes(`k=${pushKey}`)]).toEqual(['/fcm/send/one', true])
+    expect(browser.open(body)).toEqual({
+      title: { zh: '消息提醒', en: 'Notification' },
+      body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
+      href: '/notices',
+    })
+    expect(home.messages).toEqual([])
+
+    // Text messages are for who asked for them, and say how many, not what.
+    await secretary.call(putSms, { body: { on: true } })
+    await tell('请在月底前召开支部党员大会')
+    await digest(addDays(today, 1))
+    expect(home.messages.map(({ text }) => text)).toEqual(['您有1条新提醒，请打开“一公里”查看。'])
+    expect((await secretary.call(getChannels)).messages.map(({ text }) => text)).toEqual(home.messages.map(({ text }) => text))
+    expect(service.posted).toHaveLength(2)
+    await secretary.call(putSms, { body: { on: false } })
+
+    // A service that is down: tried again the next time. One that knows the browser no more: forgotten.
+    service.answerWith(503)
+    await tell('还没有到')
+    await digest(addDays(today, 2))
+    service.answerWith(410)
+    await digest(addDays(today, 2))
+    expect(service.posted).toHaveLength(4)
+    expect((await secretary.call(getChannels)).push).toBe(false)
+    service.answerWith(201)
+
+    // The same browser in other hands tells only them; and nobody once its session is gone.
+    await secretary.call(putPush, { body: browser.subscription })
+    await recorder.call(putPush, { body: browser.subscription })
+    expect((await secretary.call(getChannels)).push).toBe(false)
+    await recorder.call(removePush)
+    await secretary.call(putPush, { body: browser.subscription })
+    const other = await home.signIn('MEMBER', branch())
+    await other.call(putPush, { body: newBrowser('two').subscription })
+    const [session] = (await secretary.call(listSessions)).items
+    await secretary.call(revokeSession, { params: { sessionId: session?.id ?? '' } })
+    await tell('已退出的设备')
+    await digest(addDays(today, 3))
+    expect(service.posted).toHaveLength(4)
+    secretary = await home.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
+  } finally {
+    await service.close()
+  }
+})
+
+test('who is silenced is not told, and who has no phone stands on the list to ring until they have said whether they come', async () => {
+  const ids = await home.addMembers(branch(), 3)
+  const [withPhone = '', withoutPhone = '', away = ''] = ids
+  const quiet = await home.signIn('MEMBER', branch(), { memberId: withPhone })
+  await quiet.call(putNotificationChoices, { body: { muted: ['meetings.notice'], digest: true } })
+  const params = await planFor(addDays(today, 9), '冬季巡边', 'THEME_DAY')
+  await recorder.call(notifyGathering, { params })
+  expect(await inbox(quiet)).toEqual([])
+  const ring = async () => {
+    const { items } = await secretary.call(listToRing, { params: { organisationId: branch().id } })
+    return items.map(({ title, people }) => [title, people.map(({ memberId }) => memberId).toSorted()])
+  }
+  expect(await ring()).toEqual([['冬季巡边', [withoutPhone, away].toSorted()]])
+  const back = await home.signIn('MEMBER', branch(), { memberId: away })
+  await back.call(askLeave, { params: { ...params, memberId: away }, body: { reason: 'BORDER_PATROL', note: '' } })
+  expect(await ring()).toEqual([['冬季巡边', [withoutPhone]]])
+  // Was: called off, and whoever had been rung walked to a locked room.
+  await recorder.call(cancelGathering, { params, body: { reason: '大雪封山' } })
+  const { items } = await secretary.call(listToRing, { params: { organisationId: branch().id } })
+  expect(items).toMatchObject([{ title: '冬季巡边', calledOff: true, people: [{ memberId: withoutPhone }] }])
+  // Was: whoever has no phone never heard that a vote was going on, and too few voted for ever.
+  const year = dayOf(new Date()).slice(0, 4)
+  const review = { organisationId: branch().id, year }
+  const { version } = await secretary.call(putReview, { params: review, body: {} })
+  await secretary.call(openRatings, { params: review, body: { version } })
+  const [first] = (await secretary.call(listToRing, { params: { organisationId: branch().id } })).items
+  expect(first).toMatchObject({ review: year, plannedStart: null })
+  expect(first?.people.map(({ memberId }) => memberId)).toContain(withoutPhone)
+  expect(first?.people.map(({ memberId }) => memberId)).not.toContain(withPhone)
+  expect(
+    (await (await home.signIn('BRANCH_SECRETARY', '乙村党支部')).refusal(listToRing, { params: { organisationId: branch().id } })).status,
+  ).toBe(404)
+})
+
+test('the superior sees whom to help, with what is missed and what this month still lacks: branch by branch in area order, with what help would do and no number', async () => {
+  const office = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  const asked = async (query = {}) => office.call(listToHelp, { params: { organisationId: home.node('甲镇党委').id }, query })
+  const branches = ['甲村党支部', '乙村党支部'].toSorted((a, b) => (home.node(a).path < home.node(b).path ? -1 : 1))
+  for (const name of branches) await hereSince(home, home.node(name), addMonths(today, -12))
+  await home.inside((ctx) =>
+    recompute(
+      ctx,
+      branches.map((name) => home.node(name).id),
+    ),
+  )
+  const last = addMonths(today, -2).slice(0, 7)
+  const themeDay = async (name: string) =>
+    (await asked()).items
+      .find(({ organisationName }) => organisationName === name)
+      ?.items.find((item) => item.ruleId === 'MEET-THEME' && item.period === last)
+  const { items } = await asked()
+  expect(items.map(({ organisationName }) => organisationName)).toEqual(branches)
+  // Was: nothing of this month, so nobody was rung before it was too late.
+  const running = items.flatMap((of) => of.items).filter(({ periodEnd }) => periodEnd >= today)
+  expect(running.filter(({ periodEnd }) => !periodEnd.startsWith(today.slice(0, 7)))).toEqual([])
+  expect(JSON.stringify(items)).not.toMatch(/"(count|done|required|rank|score)/)
+  expect((await themeDay('甲村党支部'))?.help.zh).toContain('没有查到安排')
+
+  // What was held with too few, or held and not confirmed, wants another kind of help.
+  await holdThemeDay(recorder, secretary, branch(), 3, `${last}-15T15:00:00+08:00`)
+  await home.catchUp()
+  expect((await themeDay('甲村党支部'))?.help.zh).toContain('人数不足')
+  const chair = await home.signIn('BRANCH_SECRETARY', '乙村党支部')
+  await home.addMembers('乙村党支部', 3)
+  await beginThemeDay(chair, home.node('乙村党支部'), `${last}-15T15:00:00+08:00`)
+  expect((await themeDay('乙村党支部'))?.help.zh).toContain('只差记录没有确认')
+
+  // Page by page nothing is left out, and who looks after one branch has nobody below to help.
+  const first = await asked({ limit: 1 })
+  expect([...first.items, ...(await asked({ limit: 1, cursor: first.next })).items].map((of) => of.organisationName)).toEqual(branches)
+  expect((await secretary.call(listToHelp, { params: { organisationId: branch().id } })).items).toEqual([])
+  expect(
+    await office.refusal(listToHelp, { params: { organisationId: home.node('甲镇党委').id }, query: { cursor: 'elsewhere' } }),
+  ).toMatchObject({
+    status: 400,
+  })
+
+  const [nearest = '', other = ''] = branches
+  await home.inside((ctx) =>
+    ctx.query(
+      sql`delete from duties.duty where organisation_id = ${home.node(nearest).id} and state = 'MISSED' and period_end < ${`${last}-01`}`,
+    ),
+  )
+  const { items: longest } = await asked({ order: 'waiting' })
+  expect(
+    longest.map((of) => of.organisationName),
+    'what has waited longest on top',
+  ).toEqual([other, nearest])
+  await home.inside((ctx) => recompute(ctx, [home.node(nearest).id]))
+})

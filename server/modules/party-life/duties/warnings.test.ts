@@ -1,0 +1,87 @@
+/**
+ * Given branches in which something was not done, then whoever looks after them from above rings one level down: a province the prefecture, a prefecture
+ * the county, a county the township, and only the township the branch.
+ *
+ * Seen to fail: with a province that was asked to ring the secretary of a village branch.
+ */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listToHelp } from '#contract/party-life/duties'
+import { revealPhone } from '#contract/directory/members'
+import { type OpenTestHouse, openTestHouse, type Planted } from '#test-app'
+import { setSeats } from '#modules/directory/organisations'
+import { sql } from '#platform'
+import { addMonths, dayOf } from '#rules'
+import { hereSince } from '../../../test/gathering.ts'
+import { recompute } from './recompute.ts'
+
+const committee = (name: string, above: string | null, county: string): Planted => ({ name, kind: 'LOCAL_COMMITTEE', above, county })
+const township = (name: string, above: string, county: string): Planted => ({ name, kind: 'GRASSROOTS_COMMITTEE', above, county })
+const branch = (name: string, above: string, county: string): Planted => ({ name, kind: 'BRANCH', above, county })
+const tree = [
+  committee('省委', null, '530000'),
+  committee('甲州委', '省委', '532500'),
+  committee('甲县委', '甲州委', '532530'),
+  township('甲镇党委', '甲县委', '532530'),
+  branch('甲村党支部', '甲镇党委', '532530'),
+  branch('乙村党支部', '甲镇党委', '532530'),
+  committee('丙市委', '省委', '530600'),
+  committee('丙区委', '丙市委', '530602'),
+  township('丙镇党委', '丙区委', '530602'),
+  branch('丙村党支部', '丙镇党委', '530602'),
+]
+const branches = tree.filter(({ kind }) => kind === 'BRANCH').map(({ name }) => name)
+/** Nobody is on record at 丙市委. */
+const led = tree.map(({ name }) => name).filter((name) => name !== '省委' && name !== '丙市委')
+
+let home: OpenTestHouse
+
+beforeAll(async () => {
+  home = await openTestHouse(tree)
+  const ids = new Map<string, string[]>()
+  for (const name of branches) {
+    ids.set(name, await home.addMembers(name, 4))
+    await hereSince(home, home.node(name), addMonths(dayOf(new Date()), -12))
+  }
+  await home.inside(async (ctx) => {
+    for (const name of led) {
+      const { id: organisationId, path } = home.node(name)
+      // A member of the first branch there; each level takes another.
+      const [first = ''] = branches.filter((each) => home.node(each).path.startsWith(path))
+      const memberId = ids.get(first)?.[6 - path.split('/').length] ?? ''
+      await ctx.query(sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on, extended_to, seats)
+        values (${organisationId}, 1, '2024-01-01', '2029-01-01', null, '[]'::jsonb)`)
+      const seat = { role: '书记', memberId, name: `${name}书记`, from: '2024-01-01', until: null, source: 'ELECTED' } as const
+      await setSeats(ctx, [{ organisationId, seats: [seat] }])
+    }
+    await recompute(
+      ctx,
+      branches.map((name) => home.node(name).id),
+    )
+  })
+})
+afterAll(() => home.close())
+
+test.each([
+  ['省委', { 甲州委: true, 丙区委: false }],
+  ['甲州委', { 甲县委: true }],
+  ['甲县委', { 甲镇党委: true }],
+  ['甲镇党委', { 甲村党支部: false, 乙村党支部: false }],
+])('%s rings one level down, each secretary once, and where nobody is on record the next below', async (name, expected) => {
+  const organisationId = home.node(name).id
+  const office = await home.signIn('ORG_DEPARTMENT', name)
+  const { items } = await office.call(listToHelp, { params: { organisationId }, query: { order: 'waiting' } })
+  expect(Object.fromEntries(items.map(({ secretary, others }) => [secretary?.name, others]))).toEqual(
+    Object.fromEntries(Object.entries(expected).map(([below, others]) => [`${below}书记`, others])),
+  )
+  for (const { secretary } of items) {
+    const params = { organisationId: secretary?.organisationId ?? '', memberId: secretary?.memberId ?? '' }
+    // Was there a number, it could be rung.
+    await office.call(revealPhone, { params, purpose: '请帮一把' })
+  }
+  // The whole list names every branch, and the same people to ring.
+  const all = (await office.call(listToHelp, { params: { organisationId } })).items
+  expect(all.map(({ organisationName }) => organisationName).toSorted()).toEqual(
+    branches.filter((each) => home.node(each).path.startsWith(home.node(name).path)).toSorted(),
+  )
+  expect(new Set(all.map(({ secretary }) => secretary?.name))).toEqual(new Set(items.map(({ secretary }) => secretary?.name)))
+})

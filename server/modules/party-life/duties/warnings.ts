@@ -1,0 +1,110 @@
+/**
+ * The to-help list of a superior: what is still missing after its period and the time to record it have passed, and what has to be done by the end of
+ * this month, branch by branch in the order of areas, or what has waited longest first, each with what help would do and whom to ring: the secretary one level
+ * below the superior, who rings on from there. No counts and no order of merit: there is nothing here to compare branches by.
+ */
+import type { listToHelp as contract } from '#contract/party-life/duties'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { heldSegments, plannedGatherings } from '#modules/party-life/meetings'
+import { directlyBelow, namesOf, type SeatHeld, seatsOf, superiorsOf, trailBetween, trailOf } from '#modules/directory/organisations'
+import { type Context, type Node, Scope, sql, wrongCursor } from '#platform'
+import { addDays, addMonths, count, dayOf, helpFor } from '#rules'
+import { named } from './read.ts'
+
+interface Missed {
+  county: string
+  organisationId: string
+  path: string
+  ruleId: string
+  period: string
+  periodStart: string
+  periodEnd: string
+  /** More is missing below the same secretary. */
+  others: boolean
+}
+
+type Order = QueryOf<typeof contract>['order']
+
+/** Who leads these organisations, by their ids. */
+async function secretariesOf(ctx: Context, ids: readonly string[]): Promise<Map<string, SeatHeld>> {
+  const seats = await seatsOf(ctx, ids)
+  return new Map(seats.flatMap((seat) => (seat.role === '书记' ? [[seat.organisationId, seat]] : [])))
+}
+
+/** Paths directly below this node with a secretary to ring. */
+async function ledBelow(ctx: Context, node: Node): Promise<string[]> {
+  const below = await ctx.query(sql<{ id: string; path: string }>`select id, path from (${directlyBelow([node.id])}) o`)
+  const secretaries = await secretariesOf(
+    ctx,
+    below.map(({ id }) => id),
+  )
+  return below.flatMap(({ id, path }) => (secretaries.has(id) ? [path] : []))
+}
+
+/** Duties of so many organisations below this node that were missed within DUTY-HELP, or end this month and are not met. */
+async function listMissed(ctx: Context, node: Node, order: Order, after: string, organisations: number): Promise<Missed[]> {
+  const today = dayOf(ctx.now)
+  const since = addMonths(today, -count('DUTY-HELP', 'monthsBack', { on: today, at: node.county }))
+  const monthEnd = addDays(addMonths(`${today.slice(0, 7)}-01`, 1), -1)
+  const missed = sql`${new Scope(node.path).covers(sql`path`)} and state in ('DUE_SOON', 'MISSED') and period_end between ${since} and ${monthEnd}
+    and organisation_id <> ${node.id} and path > ${after}`
+  const lacking = sql`select path, min(period_end) as since from duties.duty where ${missed} group by path`
+  // Whoever is to be rung about several is named once, with what has waited longest.
+  const shown =
+    order === 'area'
+      ? sql`select path, '' as since, false as others from (${lacking}) l order by path limit ${organisations}`
+      : sql`
+          select (array_agg(path order by since, path))[1] as path, min(since) as since, count(*) > 1 as others
+          from (${lacking}) l left join unnest(${await ledBelow(ctx, node)}::text[]) led on starts_with(path, led)
+          group by coalesce(led, path) order by 2, 1 limit ${organisations}`
+  return ctx.query(sql<Missed>`
+    select county, organisation_id, path, rule_id, period, period_start, period_end, others from duties.duty join (${shown}) s using (path)
+    where ${missed} order by since, path, organisation_id, period_end, rule_id`)
+}
+
+export async function listToHelp(ctx: Context, node: Node, query: QueryOf<typeof contract>): Promise<ReturnsOf<typeof contract>> {
+  const after = query.cursor === undefined ? '' : Buffer.from(query.cursor, 'base64url').toString()
+  if (!/^([0-9a-z]+\/)*$/.test(after)) throw wrongCursor()
+  const rows = await listMissed(ctx, node, query.order, after, query.limit + 1)
+  const groups = [...Map.groupBy(rows, ({ path }) => path)]
+  const shown = groups.slice(0, query.limit)
+  const of = shown.flatMap(([, duties]) => duties)
+  const ids = [...new Set(of.map(({ organisationId }) => organisationId))]
+  const counties = [...new Set(of.map(({ county }) => county))]
+  const from = of.reduce((first, { periodStart }) => (periodStart < first ? periodStart : first), dayOf(ctx.now))
+  const until = of.reduce((last, { periodEnd }) => (periodEnd > last ? periodEnd : last), '')
+  const paths = shown.map(([path]) => path)
+  const superiors = await superiorsOf(ctx, paths)
+  const [names, secretaries, planned, held] = await Promise.all([
+    namesOf(ctx, ids),
+    secretariesOf(ctx, [...ids, ...[...superiors.values()].map(({ id }) => id)]),
+    plannedGatherings(ctx, counties, ids, from, until),
+    Promise.all(counties.map((county) => heldSegments(ctx, county, ids, from, until))),
+  ])
+  const notValid = held.flat().filter(({ valid }) => !valid)
+  const [last] = shown.at(-1) ?? []
+  return {
+    items: shown.flatMap(([path, duties]) => {
+      const [{ organisationId, others } = { organisationId: '', others: false }] = duties
+      const organisationName = names.get(organisationId) ?? ''
+      const items = duties.map(({ ruleId, period, periodStart, periodEnd }) => {
+        const rule = named(ruleId)
+        const within = (day: string) => day >= periodStart && day <= periodEnd
+        const own = planned.filter(
+          (g) => g.organisationId === organisationId && within(g.day) && g.kinds.some((kind) => kind === rule.kind),
+        )
+        const short = notValid.some((s) => s.organisationId === organisationId && s.kind === rule.kind && within(s.heldOn))
+        return { ruleId, ...rule, period, periodStart, periodEnd, help: helpFor(rule.kind, own, short, periodEnd >= dayOf(ctx.now)) }
+      })
+      const below = trailOf(path, superiors).filter((superior) => superior.path.length > node.path.length)
+      const [toRing] = [...below, { id: organisationId, name: organisationName }].flatMap(({ id, name }) => {
+        const secretary = secretaries.get(id)
+        return secretary === undefined
+          ? []
+          : [{ organisationId: id, organisationName: name, memberId: secretary.memberId, name: secretary.name }]
+      })
+      return [{ organisationId, organisationName, trail: trailBetween(node, path, superiors), others, secretary: toRing ?? null, items }]
+    }),
+    next: query.order === 'area' && groups.length > query.limit && last !== undefined ? Buffer.from(last).toString('base64url') : null,
+  }
+}

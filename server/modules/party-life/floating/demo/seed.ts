@@ -1,0 +1,251 @@
+/**
+ * The demo: everybody whose file says that they are away is registered, most to Kunming's committee for floating members, with a year of
+ * taking part there. 张绍明 has been there for ten years.
+ */
+import { createHash, randomUUID } from 'node:crypto'
+import { segmentKinds } from '#contract/party-life/meetings'
+import { listAway } from '#modules/directory/members'
+import { heldSegments } from '#modules/party-life/meetings'
+import { demoId, findNode, seatsOf, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { type Context, insert, type Node, type Services } from '#platform'
+import { addDays, addMonths, addYears, dayOf, type FloatAction, floatClocks, type FloatSide, type FloatState, passValidUntil } from '#rules'
+import { addKey } from '../keys.ts'
+
+/** In 隔界村 everybody is expected. */
+const village = demoId('branch', '隔界村')
+const homeOfTheFloating = demoId('branch', '530602104206', '1')
+const town = demoId('committee', '530602104000')
+const borderTown = demoId('committee', '532530102000')
+const kunming = demoId('floating', 'committee')
+const ofZhaotong = demoId('branch', '昭通驻昆流动党员')
+const ofJinping = demoId('branch', '昆明流动党员')
+
+/** Where people say they went, as codes. */
+const places: Record<string, string> = {
+  昆明市西山区: '530112',
+  昆明市官渡区: '530111',
+  玉溪市红塔区: '530402',
+  广东省东莞市: '441900',
+  广东省深圳市: '440300',
+  浙江省义乌市: '330782',
+}
+
+/** A number below `most` that is always the same for the same words. */
+const chance = (most: number, ...words: string[]): number => createHash('sha256').update(words.join(' ')).digest().readUInt32BE() % most
+
+type Person = Awaited<ReturnType<typeof listAway>>[number]
+/** In the order in which they need each other. */
+const planting = ['floating.registration', 'floating.entry', 'floating.pass', 'floating.participation'] as const
+type Planted = Record<(typeof planting)[number], Readonly<Record<string, unknown>>[]>
+
+interface Place {
+  /** The committee for floating members that took them in. */
+  host: Node
+  /** Where they take part. */
+  branch: Node
+  /** What this branch has on record. */
+  held: Awaited<ReturnType<typeof heldAt>>
+  issuer: { id: string; name: string } | undefined
+  contact: { memberId: string; name: string } | undefined
+}
+
+export async function seed(ctx: Context, { secrets }: Services): Promise<void> {
+  const [host, zhaotong, jinping, ...committees] = await Promise.all(
+    [kunming, ofZhaotong, ofJinping, town, borderTown].map((id) => findNode(ctx, id)),
+  )
+  if (host === undefined || zhaotong === undefined || jinping === undefined) return
+  for (const committee of committees) if (committee !== undefined) await addKey(ctx, secrets, committee, randomUUID())
+  await ctx.query(insert('floating.host_place', welcoming(host, zhaotong, jinping)))
+  const people = (await listAway(ctx)).filter(({ organisationId }) => organisationId !== village)
+  const superiors = await superiorsOf(ctx, [...new Set(people.map(({ path }) => path))])
+  const seats = await seatsOf(ctx, [...new Set(people.map(({ organisationId }) => organisationId))])
+  const today = dayOf(ctx.now)
+  const [heldAtZhaotong, heldAtJinping] = [await heldAt(ctx, zhaotong, today), await heldAt(ctx, jinping, today)]
+  const planted = people.map((person, n) => {
+    const { path, organisationId, memberId } = person
+    const [branch, held] = person.county.startsWith('5325') ? [jinping, heldAtJinping] : [zhaotong, heldAtZhaotong]
+    const issuer = trailOf(path, superiors).findLast(({ kind }) => kind === 'GRASSROOTS_COMMITTEE')
+    const contact = seats.find((seat) => seat.organisationId === organisationId && seat.role === '书记' && seat.memberId !== memberId)
+    return plant(person, { host, branch, held, issuer, contact }, n, today)
+  })
+  for (const table of planting) {
+    await ctx.query(
+      insert(
+        table,
+        planted.flatMap((rows) => rows[table]),
+      ),
+    )
+  }
+}
+
+const latest = (one: string, other: string) => (one > other ? one : other)
+
+/** Whoever went to Kunming has mostly found a host; others are on the way, a few have moved. */
+function stateOf(memberId: string, areaCode: string): FloatState {
+  const of = chance(100, memberId, 'state')
+  const shares: [below: number, state: FloatState][] = areaCode.startsWith('5301')
+    ? [
+        [62, 'PARTICIPATING'],
+        [74, 'ASSIGNED'],
+        [82, 'REPORTED_IN'],
+        [92, 'PASS_ISSUED'],
+        [96, 'MOVED'],
+      ]
+    : [
+        [70, 'PASS_ISSUED'],
+        [78, 'MOVED'],
+      ]
+  return shares.find(([below]) => of < below)?.[1] ?? 'REGISTERED_OUT'
+}
+
+/** Where members are welcome in Kunming. */
+const welcoming = (host: Node, zhaotong: Node, jinping: Node) =>
+  [
+    {
+      node: host,
+      address: '昆明市西山区人民西路党群服务中心一楼',
+      hours: '周一至周六 9:00–21:00',
+      languages: ['普通话', '昭通话'],
+      route: '地铁 3 号线石咀方向，大渔路站 B 口步行 6 分钟',
+    },
+    {
+      node: zhaotong,
+      address: '西山区马街建筑工地集中居住区活动室',
+      hours: '每天 18:30–21:30',
+      languages: ['昭通话'],
+      route: '公交 54 路马街北站下车，问门卫“党员活动室”',
+    },
+    {
+      node: jinping,
+      address: '官渡区关上街道流动党员驿站',
+      hours: '周二、周四、周日 14:00–21:00',
+      languages: ['普通话', '哈尼语', '苗语'],
+      route: '地铁 1 号线晓东村站 A 口',
+    },
+  ].map(({ node: { county, id }, ...place }) => ({ county, organisationId: id, ...place, takesIn: true }))
+
+const reasons = ['WORK', 'WORK', 'WORK', 'BUSINESS', 'FAMILY', 'JOB_SEEKING'] as const
+const units = ['建筑公司', '物流园', '电子厂', '餐饮店', '服装厂', '家政公司']
+
+/** One person's absence: the registration, its history, the pass and what they took part in. */
+function plant(person: Person, { host, branch, held, issuer, contact }: Place, n: number, today: string): Planted {
+  const { county, memberId, name, phoneMasked, organisationId, path, destination } = person
+  const areaCode = places[destination] ?? '530112'
+  const isTold = organisationId === homeOfTheFloating && name === '张绍明'
+  const outOn = isTold ? addYears(today, -10) : addDays(today, -90 - chance(600, memberId, 'out'))
+  const meant = isTold ? 'PARTICIPATING' : stateOf(memberId, areaCode)
+  const isHosted = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING'].includes(meant)
+  const isOnTheWay = meant === 'PASS_ISSUED' || meant === 'MOVED'
+  const issuedOn =
+    meant === 'REGISTERED_OUT'
+      ? null
+      : latest(addDays(outOn, 5), isOnTheWay ? addDays(today, -chance(45, memberId, 'issued')) : addMonths(today, -11))
+  const reportedOn = isHosted && issuedOn !== null ? addDays(issuedOn, 9 + chance(20, memberId, 'in')) : null
+  const isAssigned = isHosted && meant !== 'REPORTED_IN'
+  const id = demoId('registration', memberId)
+  const whose = { county, registrationId: id }
+  const parts = held
+    .filter(({ on }) => meant === 'PARTICIPATING' && reportedOn !== null && on >= reportedOn)
+    .map(({ gatheringId, on, kinds }) => {
+      const of = chance(10, memberId, gatheringId)
+      return {
+        ...whose,
+        id: randomUUID(),
+        memberId,
+        name,
+        organisationId,
+        path,
+        hostCounty: branch.county,
+        hostId: branch.id,
+        hostPath: branch.path,
+        hostName: branch.name,
+        gatheringId,
+        title: kinds.map((kind) => segmentKinds.words[kind].zh).join('、'),
+        kinds,
+        onDay: on,
+        attendance: of < 8 ? 'PRESENT' : of < 9 ? 'LEAVE' : 'ABSENT',
+        recordedBy: '赵文',
+      }
+    })
+  const lastTookPartOn = parts.findLast(({ attendance }) => attendance === 'PRESENT')?.onDay ?? null
+  const facts = {
+    county,
+    // Whoever has not come to anything yet does not take part yet.
+    state: meant === 'PARTICIPATING' && lastTookPartOn === null ? ('ASSIGNED' as const) : meant,
+    outOn,
+    expectedBackOn: null,
+    areaCode,
+    fixed: chance(3, memberId, 'fixed') > 0,
+    issuedOn,
+    validUntil: issuedOn && passValidUntil(issuedOn, county),
+    movedOn: meant === 'MOVED' ? issuedOn : null,
+    reportedOn,
+    lastContactOn: latest(outOn, addDays(today, -chance(230, memberId, 'contact'))),
+    lastReportOn: null,
+    lastTookPartOn,
+    lostSince: null,
+  }
+  // Of those who have just registered the branch still names somebody.
+  const named = meant === 'REGISTERED_OUT' ? undefined : contact
+  const step = (action: FloatAction, side: FloatSide, byName: string, onDay: string | null) =>
+    onDay === null ? [] : [{ ...whose, id: randomUUID(), action, onDay, side, byName, contentHash: Buffer.alloc(0) }]
+  return {
+    'floating.registration': [
+      {
+        ...facts,
+        id,
+        memberId,
+        name,
+        phoneMasked,
+        organisationId,
+        path,
+        reason: reasons[chance(reasons.length, memberId, 'why')] ?? 'WORK',
+        place: areaCode.startsWith('53') ? '' : destination,
+        unit: units[chance(units.length, memberId, 'unit')] ?? '',
+        hostCounty: reportedOn && host.county,
+        hostId: reportedOn && host.id,
+        hostPath: reportedOn && host.path,
+        branchId: isAssigned ? branch.id : null,
+        branchPath: isAssigned ? branch.path : null,
+        contactId: named?.memberId ?? null,
+        contactName: named?.name ?? '',
+        clocks: Object.fromEntries(floatClocks(facts, today).map(({ ruleId, dueOn }) => [ruleId, dueOn])),
+        contentHash: Buffer.alloc(0),
+      },
+    ],
+    'floating.entry': [
+      ...step('ISSUE', 'HOME_COMMITTEE', `${issuer?.name ?? ''}管理员`, issuedOn),
+      ...step('REPORT_IN', 'HOST', '马晓东', reportedOn),
+      ...step('ASSIGN', 'HOST', '马晓东', isAssigned ? reportedOn : null),
+    ],
+    'floating.pass':
+      issuedOn === null || issuer === undefined
+        ? []
+        : [
+            {
+              ...whose,
+              id: demoId('pass', memberId),
+              number: `${county}-${String(n).padStart(4, '0')}-${String((n * 7919 + 1234) % 10_000).padStart(4, '0')}`,
+              memberId,
+              issuerId: issuer.id,
+              state: 'ACTIVE',
+              issuedOn,
+              validUntil: facts.validUntil,
+              coSignedId: reportedOn && host.id,
+              coSignedOn: reportedOn,
+            },
+          ],
+    'floating.participation': parts,
+  }
+}
+
+/** What a branch has on record of the last year that its members come to, with the day and the valid kinds. */
+async function heldAt(ctx: Context, branch: Node, today: string) {
+  const segments = await heldSegments(ctx, branch.county, [branch.id], addMonths(today, -12), today)
+  const counting = segments.filter(({ valid, kind }) => valid && kind !== 'COMMITTEE_MEETING')
+  return [...Map.groupBy(counting, ({ gatheringId }) => gatheringId)].map(([gatheringId, of]) => ({
+    gatheringId,
+    on: of[0]?.heldOn ?? today,
+    kinds: of.map(({ kind }) => kind),
+  }))
+}

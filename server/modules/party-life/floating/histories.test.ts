@@ -1,0 +1,273 @@
+/**
+ * Whatever sequence of registering, issuing, moving, revoking, presenting, confirming and sending again: nobody has two passes that are good,
+ * nobody is in the air, nothing anybody took part in is counted twice or lost, and what verifies is what the committee would say.
+ *
+ * Seen to fail: with the copies of the old pass left good when a new one is issued; with those of a revoked pass left good; with late guests not
+ * recorded; with the late ones not overruling that somebody was missed.
+ */
+import { randomUUID } from 'node:crypto'
+import fc from 'fast-check'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getRegistration, putRegistration, takeIn, takeStep } from '#contract/party-life/floating'
+import { putDoorCheck } from '#contract/party-life/passes'
+import { listParticipations } from '#contract/party-life/participations'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { verify } from '#pass'
+import { sql } from '#platform'
+import {
+  begun,
+  bound,
+  confirmed,
+  deciding,
+  departure,
+  openStory,
+  type Phone,
+  shown,
+  type Story,
+  today,
+  trustOf,
+} from '../../../test/floating.ts'
+
+let place: OpenTestHouse
+let story: Story
+beforeAll(async () => {
+  place = await openTestHouse()
+  story = await openStory(place)
+})
+afterAll(() => place.close())
+
+const actions = [
+  'REGISTER',
+  'ISSUE',
+  'BIND',
+  'SUSPEND',
+  'RESUME',
+  'REVOKE',
+  'REPORT_IN',
+  'ASSIGN',
+  'MOVE_HOME',
+  'MOVE_HOST',
+  'RETURN',
+  'GATHER',
+  'PRESENT',
+  'PRESENT_AGAIN',
+  'PRESENT_LATE',
+  'CONFIRM',
+  'CATCH_UP',
+] as const
+type Action = (typeof actions)[number]
+
+/** What was done, as a person with a pencil would keep it. */
+class World {
+  registrationId: string | undefined
+  phones: Phone[] = []
+  gatheringId: string | undefined
+  /** Whose record was confirmed last. */
+  heldLast: string | undefined
+  /** Gatherings at which the host let the member in. */
+  attended = new Set<string>()
+  lastCheck: { gatheringId: string; checkId: string; body: { presented: string; deviceAt: string; admitted: true } } | undefined
+  readonly member: Person
+  readonly memberId: string
+
+  constructor(member: Person, memberId: string) {
+    this.member = member
+    this.memberId = memberId
+  }
+
+  get phone(): Phone | undefined {
+    return this.phones.at(-1)
+  }
+}
+
+/** Tries an action; a refusal is an answer too, a mistake of the server is not. */
+async function attempt(work: Promise<{ status: number; body: unknown }>): Promise<boolean> {
+  const { status, body } = await work
+  if (status >= 500) throw new Error(JSON.stringify(body))
+  return status < 300
+}
+
+async function act(world: World, action: Action): Promise<void> {
+  const { secretary, committee, hostCommittee, hostRecorder, home, host, branch } = story
+  const registrationId = world.registrationId ?? randomUUID()
+  const step = (who: Person, organisationId: string, body: object) =>
+    attempt(
+      who.ask(takeStep, {
+        params: { organisationId, registrationId, stepId: randomUUID() },
+        body: { on: today, note: '', ...body } as never,
+      }),
+    )
+  const destination = { areaCode: '530302', place: '另一处', unit: '', fixed: false }
+  switch (action) {
+    case 'REGISTER': {
+      const fresh = randomUUID()
+      const done = await attempt(
+        secretary.ask(putRegistration, { params: { organisationId: home, registrationId: fresh }, body: departure(world.memberId) }),
+      )
+      if (done) world.registrationId = fresh
+      return
+    }
+    case 'ISSUE': {
+      const issue = deciding(place, registrationId, 'ISSUE')
+      await attempt(committee.ask(takeStep, issue))
+      // Sent again, the answer having been lost.
+      await attempt(committee.ask(takeStep, issue))
+      return
+    }
+    case 'BIND':
+      await bound(world.member).then(
+        (phone) => void world.phones.push(phone),
+        (error: Error) => {
+          if (error.message.includes('500')) throw error
+        },
+      )
+      return
+    case 'SUSPEND':
+    case 'RESUME':
+    case 'REVOKE':
+      await attempt(committee.ask(takeStep, deciding(place, registrationId, action)))
+      return
+    case 'REPORT_IN':
+      if (world.phone === undefined) return
+      await attempt(
+        hostCommittee.ask(takeIn, {
+          params: { organisationId: host, stepId: randomUUID() },
+          body: { presented: await shown(world.phone), on: today },
+        }),
+      )
+      return
+    case 'ASSIGN':
+      await step(hostCommittee, host, { action: 'ASSIGN', branchId: branch })
+      return
+    case 'MOVE_HOME':
+      await step(secretary, home, { action: 'MOVE', destination })
+      return
+    case 'MOVE_HOST':
+      await step(hostCommittee, host, { action: 'MOVE', destination })
+      return
+    case 'RETURN':
+      await step(secretary, home, { action: 'RETURN' })
+      return
+    case 'GATHER':
+      world.gatheringId ??= await begun(story)
+      return
+    case 'PRESENT': {
+      if (world.phone === undefined) return
+      world.gatheringId ??= await begun(story)
+      const body = { presented: await shown(world.phone), deviceAt: new Date().toISOString(), admitted: true as const }
+      world.lastCheck = { gatheringId: world.gatheringId, checkId: randomUUID(), body }
+      await send(world, hostRecorder, branch)
+      return
+    }
+    case 'PRESENT_AGAIN':
+      if (world.lastCheck !== undefined) await send(world, hostRecorder, branch)
+      return
+    case 'CONFIRM':
+      if (world.gatheringId === undefined) return
+      await confirmed(story, world.gatheringId)
+      world.heldLast = world.gatheringId
+      world.gatheringId = undefined
+      return
+    case 'PRESENT_LATE': {
+      // The phone at the door comes back into range when the record has long been confirmed.
+      if (world.phone === undefined || world.heldLast === undefined) return
+      const body = { presented: await shown(world.phone), deviceAt: new Date().toISOString(), admitted: true as const }
+      world.lastCheck = { gatheringId: world.heldLast, checkId: randomUUID(), body }
+      await send(world, hostRecorder, branch)
+      return
+    }
+    case 'CATCH_UP':
+      await place.catchUp()
+  }
+}
+
+async function send(world: World, who: Person, organisationId: string): Promise<void> {
+  const { lastCheck } = world
+  if (lastCheck === undefined) return
+  const { gatheringId, checkId, body } = lastCheck
+  if (await attempt(who.ask(putDoorCheck, { params: { organisationId, gatheringId, checkId }, body }))) world.attended.add(gatheringId)
+}
+
+/** What must hold at any moment. */
+async function judge(world: World): Promise<void> {
+  const { good, open } = await place.inside((ctx) =>
+    ctx.get(sql<{ good: number; open: number }>`
+      select (select count(*)::int from floating.pass where member_id = ${world.memberId} and state in ('ACTIVE', 'SUSPENDED')) as good,
+        (select count(*)::int from floating.registration where member_id = ${world.memberId} and state not in ('RETURNED', 'CLOSED')) as open`),
+  )
+  expect(good).toBeLessThanOrEqual(1)
+  expect(open).toBeLessThanOrEqual(1)
+  if (world.registrationId === undefined) return
+  const registration = await story.secretary.call(getRegistration, {
+    params: { organisationId: story.home, registrationId: world.registrationId },
+  })
+  // Not in the air: with a host there are those who look after them, without one it says where they are on the way to.
+  const hosted = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING'].includes(registration.state)
+  expect(registration.hostId !== null).toBe(hosted)
+  if (registration.state === 'ASSIGNED' || registration.state === 'PARTICIPATING') expect(registration.branchId).not.toBeNull()
+  // What a stranger's phone says is what the committee says.
+  const trust = await trustOf(place)
+  const outcomes = []
+  for (const phone of world.phones) outcomes.push((await verify(await shown(phone), trust, new Date())).outcome)
+  expect(outcomes.filter((outcome) => outcome === 'VALID').length).toBeLessThanOrEqual(1)
+  const state = registration.pass?.state
+  if (state !== 'ACTIVE') expect(outcomes).not.toContain('VALID')
+  if (outcomes.includes('SUSPENDED')) expect(state).toBe('SUSPENDED')
+}
+
+/** Once everything has arrived: each gathering they were let in to is one row, and there is no other. */
+async function judgeParticipations(world: World): Promise<void> {
+  if (world.gatheringId !== undefined) await confirmed(story, world.gatheringId)
+  await place.catchUp()
+  const { items } = await story.secretary.call(listParticipations, {
+    params: { organisationId: story.home },
+    query: { memberId: world.memberId },
+  })
+  const present = items.filter(({ attendance }) => attendance === 'PRESENT').map(({ gatheringId }) => gatheringId ?? '')
+  expect(present.toSorted()).toEqual([...world.attended].toSorted())
+  expect(new Set(items.map(({ gatheringId }) => gatheringId)).size).toBe(items.length)
+}
+
+const weighted = fc.constantFrom<Action>(...actions)
+/** Mostly along a way, so that it is walked to the end often enough, with anything in between. */
+const along = (...way: Action[]) =>
+  fc
+    .tuple(...way.map((action) => fc.tuple(fc.constant(action), fc.array(weighted, { maxLength: 1 }))))
+    .map((parts) => parts.flatMap(([action, others]) => [action, ...others]))
+const start: Action[] = ['REGISTER', 'ISSUE', 'BIND', 'REPORT_IN', 'ASSIGN']
+const histories = fc.oneof(
+  along(...start, 'PRESENT', 'CONFIRM', 'PRESENT_AGAIN'),
+  along(...start, 'GATHER', 'CONFIRM', 'PRESENT_LATE'),
+  fc.array(weighted, { maxLength: 14 }),
+)
+
+test('no history leaves two passes, a member in the air, or something counted twice or lost', async () => {
+  await fc.assert(
+    fc.asyncProperty(histories, async (history) => {
+      const [memberId = ''] = await place.addMembers('甲村党支部', 1)
+      const world = new World(await place.signIn('MEMBER', '甲村党支部', { memberId }), memberId)
+      for (const action of history) {
+        await act(world, action)
+        await judge(world)
+      }
+      await judgeParticipations(world)
+    }),
+    { numRuns: 20, endOnFailure: true },
+  )
+}, 240_000)
+
+test('two hosts that scan the same pass at the same moment: one takes the member in', async () => {
+  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
+  const world = new World(await place.signIn('MEMBER', '甲村党支部', { memberId }), memberId)
+  for (const action of ['REGISTER', 'ISSUE', 'BIND'] as const) await act(world, action)
+  const { phone } = world
+  if (phone === undefined) throw new Error('no phone')
+  const other = await place.signIn('BRANCH_SECRETARY', '丙村党支部')
+  const presented = await shown(phone)
+  const asked = (who: Person, organisationId: string) =>
+    who.ask(takeIn, { params: { organisationId, stepId: randomUUID() }, body: { presented, on: today } })
+  const answers = await Promise.all([asked(story.hostCommittee, story.host), asked(other, story.branch)])
+  expect(answers.filter(({ status }) => status < 300)).toHaveLength(1)
+  expect(answers.filter(({ status }) => status >= 500)).toEqual([])
+  await judge(world)
+})

@@ -1,0 +1,108 @@
+/** Where a floating member is welcome: places published by hosts, and gatherings open to guests. */
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/hosts'
+import { areaNames } from '#modules/directory/areas'
+import { reachOf, standingOf } from '#modules/party-life/meetings'
+import { findNode, namesOf } from '#modules/directory/organisations'
+import { type Context, DomainError, type Node, save, sql } from '#platform'
+
+type Place = z.output<typeof contract.HostPlace>
+
+interface Row extends Omit<Place, 'organisationName' | 'areaName' | 'activities' | 'kind'> {
+  county: string
+}
+
+const columns = sql`h.organisation_id, h.county, h.county as "areaCode", h.address, h.hours, h.languages, h.route, h.phone,
+  h.takes_in, h.version`
+
+async function present(ctx: Context, rows: readonly Row[]): Promise<Place[]> {
+  const ids = rows.map(({ organisationId }) => organisationId)
+  const [names, areas, open, nodes] = await Promise.all([
+    namesOf(ctx, ids),
+    areaNames(ctx, [...new Set(rows.map(({ areaCode }) => areaCode))]),
+    openNear(ctx, [...new Set(rows.map(({ county }) => county))]),
+    Promise.all(ids.map((id) => findNode(ctx, id))),
+  ])
+  return rows.map(({ county, ...row }, n) => {
+    const node = nodes[n]
+    return {
+      ...row,
+      organisationName: names.get(row.organisationId) ?? '',
+      kind: node?.kind ?? '',
+      areaName: areas.get(row.areaCode) ?? '',
+      activities: open
+        .filter((each) => each.county === county && node !== undefined && each.path.startsWith(node.path))
+        .map(({ county: _county, path: _path, ...activity }) => activity),
+    }
+  })
+}
+
+/** Gatherings open to guests within a month, of these counties. */
+function openNear(ctx: Context, counties: readonly string[]) {
+  return ctx.query(sql<Place['activities'][number] & { county: string; path: string }>`
+    select o.county, g.path, o.organisation_id, g.id as "gatheringId", g.title, g.planned_start, g.place
+    from floating.open_gathering o join meetings.gathering g on g.county = o.county and g.id = o.gathering_id
+    where o.county = any(${counties}::text[]) and g.planned_start between ${ctx.now}::timestamptz and ${ctx.now}::timestamptz + interval '1 month'
+      and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') order by g.planned_start limit 200`)
+}
+
+/** Hosts of an area, the nearest level first: those that take reports before those that only welcome. */
+export async function listHosts(
+  ctx: Context,
+  { areaCode = '', q }: { areaCode?: string | undefined; q: string },
+): Promise<{ items: Place[] }> {
+  const prefix = areaCode.slice(0, 6).replace(/(00)+$/, '')
+  const rows = await ctx.query(sql<Row>`
+    select ${columns} from floating.host_place h where starts_with(h.county, ${prefix}) order by not h.takes_in, h.county, h.address limit 200`)
+  const items = await present(ctx, rows)
+  const typed = q.trim().toLowerCase()
+  const holds = ({ organisationName, address, areaName, route }: Place) =>
+    [organisationName, address, areaName, route].some((text) => text.toLowerCase().includes(typed))
+  return { items: typed === '' ? items : items.filter(holds) }
+}
+
+const contentOf = ({ address, hours, languages, route, phone, takesIn }: z.output<typeof contract.HostPlaceInput>) =>
+  JSON.stringify([address, hours, languages, route, phone, takesIn])
+
+/** Publishes or changes the place. The same again changes nothing. @throws DomainError STALE_VERSION */
+export async function putPlace(ctx: Context, node: Node, input: z.output<typeof contract.HostPlaceInput>): Promise<Place> {
+  const { county, id } = node
+  const { version, ...content } = input
+  const stored = () =>
+    ctx.find(sql<Row>`select ${columns} from floating.host_place h where h.county = ${county} and h.organisation_id = ${id} for update`)
+  const before = await stored()
+  if (before === undefined || contentOf(before) !== contentOf(input)) {
+    if (version !== (before?.version ?? 0)) throw new DomainError('STALE_VERSION')
+    await ctx.query(save('floating.host_place', before, { county, organisationId: id }, content))
+    ctx.happened('floating.hostPlace.put', node, id, { person: null })
+  }
+  const now = await stored()
+  const [place] = await present(ctx, now === undefined ? [] : [now])
+  if (place === undefined) throw new DomainError('NOT_FOUND')
+  return place
+}
+
+/** Is this gathering open to guests who are not assigned? @throws DomainError NOT_FOUND when it is none of this organisation */
+export async function isOpen(ctx: Context, node: Node, gatheringId: string): Promise<{ open: boolean }> {
+  const { county } = await heldHere(ctx, node, gatheringId)
+  return ctx.get(sql<{ open: boolean }>`
+    select exists (select from floating.open_gathering where county = ${county} and gathering_id = ${gatheringId}) as open`)
+}
+
+async function heldHere(ctx: Context, node: Node, gatheringId: string): Promise<Node> {
+  const branch = await reachOf(ctx, node)
+  await standingOf(ctx, branch, gatheringId)
+  return branch
+}
+
+/** Opens a gathering to guests who are not assigned, or closes it to them. @throws DomainError NOT_FOUND when it is none of this organisation */
+export async function openToGuests(ctx: Context, node: Node, gatheringId: string, open: boolean): Promise<{ open: boolean }> {
+  const { county } = await heldHere(ctx, node, gatheringId)
+  await ctx.query(
+    open
+      ? sql`insert into floating.open_gathering (county, gathering_id, organisation_id) values (${county}, ${gatheringId}, ${node.id}) on conflict do nothing`
+      : sql`delete from floating.open_gathering where county = ${county} and gathering_id = ${gatheringId}`,
+  )
+  ctx.happened('floating.gathering.opened', node, gatheringId, { data: { open } })
+  return { open }
+}

@@ -1,0 +1,145 @@
+/**
+ * Keys that sign passes, one committee's at a time. The province certifies them by putting them into its signed list of issuers; a key that
+ * got out is withdrawn there, and no other committee's passes are touched.
+ */
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/passes'
+import { livingWithin, namesOf } from '#modules/directory/organisations'
+import { kidOf, type Signer } from '#pass'
+import type { BodyOf } from '#contract/operation'
+import {
+  cannot,
+  type Context,
+  DomainError,
+  insert,
+  type Node,
+  type Secrets,
+  sentAgain,
+  sql,
+  standingAt,
+  trustedKeys,
+  trustKey,
+  withdrawTrust,
+} from '#platform'
+import { addMonths, count, dayOf, everywhere } from '#rules'
+import { purposes, trustChanged } from './trust.ts'
+
+type Key = z.output<typeof contract.TrustedKey>
+
+const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
+
+/** Committees that may issue. Source: FLOW-PASS (基层党委), and work committees in their place. */
+const issuingKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
+
+/** Makes a key for a committee; it signs from now on. @throws DomainError KIND_NOT_APPLICABLE, ID_TAKEN */
+export async function addKey(ctx: Context, secrets: Secrets, committee: Node, keyId: string): Promise<void> {
+  if (!issuingKinds.includes(committee.kind)) {
+    throw cannot(
+      'KIND_NOT_APPLICABLE',
+      '活动证由基层党委发放，请选择一个基层党委或党工委。',
+      'Passes are issued by grassroots committees; choose one.',
+    )
+  }
+  const known = await ctx.find(sql<{ organisationId: string }>`
+    select organisation_id from floating.issuer_key where county = ${committee.county} and id = ${keyId}`)
+  if (sentAgain(known, { organisationId: committee.id }, {}) !== undefined) return
+  const pair = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
+  const [publicKey, privateKey] = await Promise.all([
+    crypto.subtle.exportKey('jwk', pair.publicKey),
+    crypto.subtle.exportKey('jwk', pair.privateKey),
+  ])
+  const kid = await kidOf(publicKey)
+  const { county, id: organisationId } = committee
+  const privateSealed = secrets.seal(JSON.stringify(privateKey))
+  await ctx.query(insert('floating.issuer_key', { county, kid, id: keyId, organisationId, privateSealed }))
+  const { x = '', y = '' } = publicKey
+  await trustKey(ctx, {
+    purpose: purposes.ISSUER,
+    kid,
+    holderId: committee.id,
+    name: '',
+    area: committee.county,
+    key: { kty: 'EC', crv: 'P-256', x, y },
+    // A minute back: a clock that is slow by a little must not find the first pass older than its key.
+    from: new Date(ctx.now.getTime() - 60_000).toISOString(),
+    until: `${addMonths(dayOf(ctx.now), count('FLOW-KEY-VALID', 'months', everywhere))}T00:00:00+08:00`,
+  })
+  ctx.happened('floating.trustedKey.opened', committee, committee.id, { person: null, data: { kid } })
+  ctx.after(trustChanged)
+}
+
+/** The key that signs for a committee now. @throws DomainError ISSUER_KEY_NEEDED */
+export async function signerOf(ctx: Context, secrets: Secrets, committee: Pick<Node, 'county' | 'id' | 'name'>): Promise<Signer> {
+  const trusted = await trustedKeys(ctx, purposes.ISSUER, sql`k.holder_id = ${committee.id}`)
+  const kid = trusted.find((each) => standingAt(each, ctx.now) === 'TRUSTED')?.kid ?? ''
+  const key = await ctx.find(sql<{ sealed: Buffer }>`
+    select private_sealed as sealed from floating.issuer_key where county = ${committee.county} and kid = ${kid}`)
+  if (key === undefined) {
+    throw new DomainError('ISSUER_KEY_NEEDED', {
+      status: 409,
+      sentence: {
+        zh: `${committee.name}还没有发证密钥，请县委组织部在“发证密钥”里启用。`,
+        en: `${committee.name} has no key to sign with; ask the organisation department to open one.`,
+      },
+    })
+  }
+  const jwk = JSON.parse(secrets.open(key.sealed)) as JsonWebKey
+  return { kid, privateKey: await crypto.subtle.importKey('jwk', jwk, algorithm, false, ['sign']) }
+}
+
+type Withdrawal = BodyOf<typeof contract.withdrawKey>
+
+/** What it signed from this moment on is refused. @throws DomainError NOT_FOUND, DATES_DISAGREE, WRONG_STATE for the root that signs now */
+export async function withdrawKey(
+  ctx: Context,
+  { certifiers }: Secrets,
+  node: Node,
+  { purpose, kid, since, reason }: Withdrawal,
+): Promise<void> {
+  const [key] = await trustedKeys(ctx, purposes[purpose], sql`k.kid = ${kid} and ${heldBelow(node, purpose)}`)
+  if (key === undefined) throw new DomainError('NOT_FOUND')
+  if (purpose === 'ROOT' && kid === certifiers[0]?.publicKey.kid) {
+    throw cannot(
+      'WRONG_STATE',
+      '这把根密钥正在签名单。请系统管理员先换上新的根密钥，再停用这一把。',
+      'This root signs the lists now. Have the system administrator put a new one in its place first.',
+    )
+  }
+  await withdrawTrust(ctx, purposes[purpose], kid, since, reason)
+  const holder = { id: key.holderId ?? node.id, county: purpose === 'ISSUER' ? key.area : node.county, path: node.path }
+  ctx.happened('floating.trustedKey.withdrawn', holder, holder.id, { person: null, data: { kid } })
+  ctx.after(trustChanged)
+}
+
+/** SQL: is it a key that this organisation looks after? Provinces trust each other: their keys are the highest organisation's. */
+const heldBelow = (node: Node, purpose: Key['purpose']) =>
+  purpose === 'ISSUER' ? sql`k.holder_id in (${livingWithin(node.path)})` : sql`${node.parentId === null}`
+
+/** The ledger as this organisation sees it: keys of the issuers below it; at the province its own roots and its partners too. */
+export async function listKeys(ctx: Context, node: Node): Promise<{ items: Key[] }> {
+  const wanted = (['ROOT', 'PARTNER', 'ISSUER'] as const).map(async (purpose) =>
+    (await trustedKeys(ctx, purposes[purpose], sql`${heldBelow(node, purpose)}`)).map((key) => ({ ...key, purpose })),
+  )
+  const keys = (await Promise.all(wanted)).flat().slice(0, 500)
+  const [names, signed] = await Promise.all([
+    namesOf(ctx, [...new Set(keys.flatMap(({ holderId }) => holderId ?? []))]),
+    ctx.query(sql<{ kid: string; passes: number }>`
+      select kid, count(*)::int as passes from floating.copy where status = 0 and kid = any(${keys.map(({ kid }) => kid)}::text[]) group by 1`),
+  ])
+  const passes = new Map(signed.map((row) => [row.kid, row.passes]))
+  return {
+    items: keys.map(({ purpose, kid, holderId, name, area, from, until, withdrawnAsOf, withdrawnBy, reason }) => ({
+      purpose,
+      kid,
+      organisationId: holderId,
+      name: holderId === null ? name : (names.get(holderId) ?? ''),
+      areaCode: area,
+      validFrom: dayOf(new Date(from)),
+      validUntil: until === null ? null : dayOf(new Date(until)),
+      withdrawnAt: withdrawnAsOf,
+      withdrawnByName: withdrawnBy,
+      reason,
+      passes: passes.get(kid) ?? 0,
+    })),
+  }
+}

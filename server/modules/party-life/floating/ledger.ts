@@ -1,0 +1,132 @@
+/** 流动党员年度台账: the same for the member, home and host, computed from what is on record. */
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/participations'
+import { kindsHeldAt } from '#contract/party-life/meetings'
+import { listDuties } from '#modules/party-life/duties'
+import { findNode, namesOf } from '#modules/directory/organisations'
+import { type Context, DomainError, sql } from '#platform'
+import { cite, creditOf, dayOf, gatheringKinds, type TookPart } from '#rules'
+import { listOf, type Participation } from './participations.ts'
+import { happened, type Stored } from './rows.ts'
+
+type Ledger = z.output<typeof contract.YearLedger>
+type Credit = z.output<typeof contract.Credit>
+
+/** Kinds every member takes part in; a committee meets by itself. */
+const ofMembers: readonly string[] = kindsHeldAt({ aboveBranches: false }).filter((kind) => gatheringKinds[kind].people !== 'COMMITTEE')
+
+/** How the member stands to the duties of the home branch whose period touches these days. */
+export async function creditsBetween(
+  ctx: Context,
+  { county, id, homeId, endedOn }: Stored,
+  participations: readonly Participation[],
+  from: string,
+  until: string,
+): Promise<Credit[]> {
+  const home = await findNode(ctx, homeId)
+  if (home === undefined) return []
+  const [duties, atHome] = await Promise.all([
+    listDuties(ctx, home, { reach: 'own', from, until, limit: 200 }),
+    ctx.query(sql<{ on: string; kinds: string[]; state: string }>`
+      select on_day as on, kinds, state from floating.home_parts(${county}, ${id}, ${`${from.slice(0, 4)}-01-01`}, ${`${until.slice(0, 4)}-12-31`})`),
+  ])
+  const parts: TookPart[] = [
+    ...participations.map(({ on, kinds, attendance, hostName }): TookPart => ({ on, kinds, attendance, where: 'HOST', place: hostName })),
+    ...atHome.map(({ on, kinds, state }): TookPart => ({
+      on,
+      kinds,
+      where: 'HOME',
+      place: home.name,
+      attendance: state.startsWith('PRESENT') ? 'PRESENT' : state === 'LEAVE' ? 'LEAVE' : 'ABSENT',
+    })),
+  ]
+  const today = dayOf(ctx.now)
+  return duties.items.flatMap(({ ruleId, ruleName, kind, period, periodStart, periodEnd, state }) => {
+    if (kind === null || !ofMembers.includes(kind) || state === 'NOT_APPLICABLE' || state === 'EXEMPT') return []
+    const duty = { ruleId, ruleName, kind, period, periodStart, periodEnd }
+    const { credit, sentence } = creditOf({ ...duty, county }, parts, today, endedOn === null)
+    return [{ ...duty, credit, sentence }]
+  })
+}
+
+export async function ledgerOf(ctx: Context, stored: Stored, year: number): Promise<Ledger> {
+  const { county, id, memberId, name, homeId, hostId, branchId } = stored
+  const [participations, opinion, reports, names] = await Promise.all([
+    listOf(ctx, county, memberId, year),
+    ctx.find(sql<NonNullable<Ledger['opinion']>>`
+      select year, text, host_name, by_name, at from floating.opinion
+      where county = ${county} and registration_id = ${id} and year = ${year}`),
+    ctx.query(sql<{ on: string; text: string }>`
+      select on_day as on, note as text from floating.entry where county = ${county} and registration_id = ${id} and action = 'REPORT_BACK'
+        and on_day between ${`${year}-01-01`} and ${`${year}-12-31`} order by on_day, at`),
+    namesOf(
+      ctx,
+      [homeId, hostId, branchId].filter((each) => each !== null),
+    ),
+  ])
+  const credits = await creditsBetween(ctx, stored, participations, `${year}-01-01`, `${year}-12-31`)
+  const hostName = names.get(branchId ?? hostId ?? '') ?? ''
+  const dues = cite('FLOW-DUES')
+  return {
+    year,
+    memberId,
+    name,
+    homeName: names.get(homeId) ?? '',
+    hostName,
+    participations,
+    credits,
+    opinion: opinion ?? null,
+    reports,
+    draft: draftOf({ year, hostName, stored, participations, credits }),
+    dues: {
+      zh: `党费交给组织关系所在支部，按月交，确有困难的可以按季度交。${dues.zh}`,
+      en: `Dues are paid to the home branch, by the month or, in hardship, by the quarter. ${dues.en}`,
+    },
+  }
+}
+
+/** The yearly report with what is on record filled in, to go on writing from. */
+function draftOf({
+  year,
+  hostName,
+  stored,
+  participations,
+  credits,
+}: {
+  year: number
+  hostName: string
+  stored: Stored
+  participations: readonly Participation[]
+  credits: readonly Credit[]
+}): string {
+  const present = participations.filter(({ attendance }) => attendance === 'PRESENT')
+  const met = credits.filter(({ credit }) => credit === 'MET_AT_HOME' || credit === 'MET_AT_HOST').length
+  return [
+    `${year}年情况汇报：`,
+    `我${stored.outOn}外出${stored.unit === '' ? '' : `，在${stored.unit}`}${stored.place === '' ? '' : `（${stored.place}）`}。`,
+    hostName === '' ? '' : `在${hostName}参加组织生活。`,
+    present.length === 0
+      ? '今年还没有在流入地参加活动的记录。'
+      : `今年在流入地参加活动${present.length}次：${present
+          .toReversed()
+          .map(({ on, title }) => `${Number(on.slice(5, 7))}月${Number(on.slice(8))}日${title}`)
+          .join('、')}。`,
+    met === 0 ? '' : `支部安排的组织生活完成${met}项。`,
+    '近况和打算：',
+  ].join('')
+}
+
+/** The host's opinion, once a year; written again it is replaced until the year has passed. @throws DomainError INVALID for a year to come */
+export async function putOpinion(ctx: Context, stored: Stored, year: number, text: string): Promise<void> {
+  if (year > Number(dayOf(ctx.now).slice(0, 4))) {
+    throw new DomainError('INVALID', { fields: [{ path: 'params.year', message: '这一年还没有到 / that year has not come yet' }] })
+  }
+  const host = stored.branchId ?? stored.hostId ?? ''
+  const names = await namesOf(ctx, [host])
+  await ctx.query(sql`
+    insert into floating.opinion (county, registration_id, year, text, host_name, by_name)
+    values (${stored.county}, ${stored.id}, ${year}, ${text}, ${names.get(host) ?? ''}, ${ctx.account.name})
+    on conflict (county, registration_id, year) do update set text = excluded.text, host_name = excluded.host_name, by_name = excluded.by_name, at = platform.now()
+      where floating.opinion.text <> excluded.text`)
+  happened(ctx, stored, 'floating.registration.opinionPut', { year })
+}

@@ -1,0 +1,185 @@
+/**
+ * Who hears of what somebody else has done: the member, those who look after them at home, and the host. Whoever has to act next is asked to
+ * by `pendingSteps.ts`.
+ */
+import { cut } from '#contract/characters'
+import { namesOf } from '#modules/directory/organisations'
+import { accountsOf, type Context, holdersOf, notify, type Sentence } from '#platform'
+import { citationOf, type FloatAction } from '#rules'
+import type { Stored } from './rows.ts'
+import { hrefOf } from './pendingSteps.ts'
+
+type Reader = 'MEMBER' | 'HOME' | 'HOST'
+interface About {
+  name: string
+  /** The branch at home, and where the member takes part from this step on, or did until then. */
+  home: string
+  host: string
+  /** What was written with the step. */
+  note: string
+}
+interface Words {
+  title: Sentence
+  body: Sentence
+  /** Why they are told, where it is not the document for all of it. */
+  because?: Sentence
+}
+const say = (title: [string, string], body: [string, string]): Words => ({
+  title: { zh: title[0], en: title[1] },
+  body: { zh: body[0], en: body[1] },
+})
+
+/** What the committee decided on the pass, with its reason. */
+const passIs = (zh: string, en: string) => ({
+  MEMBER: ({ note }: About) =>
+    say(
+      [`您的活动证${zh}`, `Your pass ${en}`],
+      [`原因：${note}。有不同看法请联系支部或党委。`, `Reason: ${note}. Ask your branch or the committee if you disagree.`],
+    ),
+})
+
+const heard: Partial<Record<FloatAction, Partial<Record<Reader, (about: About) => Words>>>> = {
+  ISSUE: {
+    MEMBER: () =>
+      say(
+        ['您的流动党员活动证发下来了', 'Your activity pass has been issued'],
+        ['打开“我的活动证”装进本机，到流入地出示就能报到。', 'Open “My pass” to put it on this phone, and show it to report in.'],
+      ),
+  },
+  SUSPEND: passIs('已暂停', 'is suspended'),
+  RESUME: passIs('已恢复', 'is good again'),
+  REVOKE: passIs('已收回', 'was taken back'),
+  REPORT_IN: {
+    MEMBER: ({ host }) =>
+      say(
+        [`已在${host}报到`, `Reported in at ${host}`],
+        ['接下来会编入一个支部或党小组，编好了会告诉您。', 'You will be told when you are assigned to a branch.'],
+      ),
+    HOME: ({ name, host }) =>
+      say(
+        [`${name}已在${host}报到`, `${name} has reported in at ${host}`],
+        ['人已经到了，接下来由那里编入支部。', 'The host assigns them to a branch.'],
+      ),
+  },
+  CERTIFY: {
+    MEMBER: ({ home, note }) =>
+      say(
+        ['党员证明信开好了', 'Your letter of membership is ready'],
+        [
+          `${home}${note}。打开就能下载；到了外地，凭信参加那里的组织生活。`,
+          `${home}, ${note}. Open this to download it; with it you take part where you are.`,
+        ],
+      ),
+  },
+  ASSIGN: {
+    MEMBER: ({ host }) =>
+      say(
+        [`您已编入${host}`, `You are assigned to ${host}`],
+        [
+          '那里的活动会出现在您的手机上，参加了家乡支部也看得到，不用再填。',
+          'Its gatherings appear on your phone; your home branch sees what you take part in.',
+        ],
+      ),
+  },
+  MOVE: {
+    HOME: ({ name }) =>
+      say(
+        [`${name}换了地方`, `${name} has moved`],
+        ['问问他安顿得怎样，提醒到新地方报到。', 'Ask how they are, and remind them to report in.'],
+      ),
+    HOST: ({ name, host }) =>
+      say(
+        [`${name}离开了${host}`, `${name} has left ${host}`],
+        ['他去了别处，不再在这里的名单上。', 'They have moved on and are on no list here.'],
+      ),
+  },
+  REPORT_BACK: {
+    HOME: ({ name, note }) => say([`${name}向支部汇报了`, `${name} has reported back`], [cut(note, 80), cut(note, 80)]),
+  },
+  RETURN: {
+    MEMBER: ({ home }) =>
+      say(
+        ['欢迎回来：活动证已经查验', 'Welcome back: your pass has been inspected'],
+        [`从现在起在${home}参加组织生活。`, `From now on you take part at ${home}.`],
+      ),
+    HOST: ({ name }) =>
+      say([`${name}已经返回家乡支部`, `${name} has returned home`], ['他不再在这里的名单上。', 'They are on no list here any more.']),
+  },
+  LOSE: {
+    HOST: ({ name }) =>
+      say(
+        [`家乡支部联系不上${name}`, `The home branch cannot reach ${name}`],
+        ['见到他，请让他给家乡支部打个电话。', 'If you see them, ask them to ring home.'],
+      ),
+  },
+  FIND: {
+    HOME: ({ name }) => say([`${name}有消息了`, `${name} has been found`], ['请给他打个电话。', 'Give them a ring.']),
+  },
+}
+
+const because: Record<Reader, Sentence> = {
+  MEMBER: { zh: `您登记了外出。依据：${citationOf('FLOW-REG')}`, en: `You are registered out. ${citationOf('FLOW-REG')}` },
+  HOME: {
+    zh: `您是他的支部联系人或支部书记。依据：${citationOf('FLOW-NAMED-CONTACT')}`,
+    en: 'You are their contact person, or the secretary of their branch.',
+  },
+  HOST: { zh: `他在您这里参加组织生活。依据：${citationOf('FLOW-LIFE')}`, en: 'They took part in the life of your organisation.' },
+}
+
+/** Pages on which the member finds what a step has brought; their registration, where none is named. */
+const opens: Partial<Record<FloatAction, string>> = {
+  ISSUE: '/pass',
+  SUSPEND: '/pass',
+  RESUME: '/pass',
+  REVOKE: '/pass',
+  ASSIGN: '/floating/month',
+}
+
+/** Tells everybody whom a step concerns. @param stored as it stood before @param hostId where it leads, or was taken from */
+export async function tellStep(
+  ctx: Context,
+  stored: Stored,
+  { stepId, action, note, hostId }: { stepId: string; action: FloatAction; note: string; hostId: string | null },
+): Promise<void> {
+  const words = heard[action]
+  if (words === undefined) return
+  const names = await namesOf(ctx, hostId === null ? [stored.homeId] : [stored.homeId, hostId])
+  const about = { name: stored.name, note, home: names.get(stored.homeId) ?? '', host: names.get(hostId ?? '') ?? '' }
+  const said = Object.fromEntries(Object.entries(words).map(([reader, wordsFor]) => [reader, wordsFor(about)]))
+  await tell(ctx, { ...stored, hostId }, said, { kind: 'floating.stepped', once: stepId, href: opens[action] })
+}
+
+/**
+ * Tells each side in its own words, but whoever did it; the member keeps the word of what they did themselves.
+ * @param of the registration, and the host that hears of it @param once tells one notice of the kind from the others @param href for the member
+ * @param nearest at home only the one who keeps contact, where there is one
+ */
+export async function tell(
+  ctx: Context,
+  { id, memberId, contactId, homeId, hostId }: Pick<Stored, 'id' | 'memberId' | 'contactId' | 'homeId' | 'hostId'>,
+  words: Partial<Record<Reader, Words>>,
+  { kind, once, href = '/floating', nearest = false }: { kind: string; once: string; href?: string | undefined; nearest?: boolean },
+): Promise<void> {
+  const accounts = await accountsOf(ctx, contactId === null ? [memberId] : [memberId, contactId])
+  const own = accounts.get(memberId)
+  const contact = accounts.get(contactId ?? '')
+  const isEnough = words.HOME === undefined || (nearest && contact !== undefined)
+  const [secretaries, host] = await Promise.all([
+    isEnough ? [] : holdersOf(ctx, homeId, ['BRANCH_SECRETARY']),
+    words.HOST === undefined || hostId === null ? [] : holdersOf(ctx, hostId, ['BRANCH_SECRETARY', 'COMMITTEE_ADMIN']),
+  ])
+  const others = (accountIds: readonly (string | undefined)[]) =>
+    new Set(accountIds.filter((each) => each !== own && each !== ctx.caller.account?.id))
+  const readers = { MEMBER: [own], HOME: others([contact, ...secretaries]), HOST: others(host) }
+  const hrefs = { MEMBER: href, HOME: hrefOf('OUT', id), HOST: hrefOf('IN', id) }
+  await notify(
+    ctx,
+    (Object.keys(words) as Reader[]).flatMap((reader) =>
+      [...readers[reader]].flatMap((accountId) => {
+        const said = words[reader]
+        if (accountId === undefined || said === undefined) return []
+        return [{ accountId, kind, because: because[reader], ...said, href: hrefs[reader], once: `${kind}:${once}` }]
+      }),
+    ),
+  )
+}

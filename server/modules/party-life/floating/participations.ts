@@ -1,0 +1,291 @@
+/**
+ * 参加记录: one row that member, home and host see alike, written when the host's record is confirmed. What the roster says is counted once,
+ * however often it is told; a dispute and its answer stay beside the row.
+ */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/participations'
+import type { BodyOf, QueryOf } from '#contract/operation'
+import { findRecord, guestsAt, type GuestThere } from '#modules/party-life/meetings'
+import { namesOf } from '#modules/directory/organisations'
+import { cannot, type Context, DomainError, type Event, insert, type Node, type Projection, type RawBuilder, Scope, sql } from '#platform'
+import { tell } from './notifications.ts'
+import { isOver, isWithin, keepClocks, select, type Stored } from './rows.ts'
+import { recordStep } from './steps.ts'
+
+export type Participation = z.output<typeof contract.Participation>
+
+interface Row extends Omit<Participation, 'homeName' | 'dispute'> {
+  dispute: string | null
+  disputedAt: string | null
+  outcome: 'STANDS' | 'CORRECTED' | null
+  answer: string | null
+  answeredBy: string | null
+  answeredAt: string | null
+}
+
+const columns = sql`p.id, p.member_id, p.name, p.organisation_id as "homeId", p.host_id, p.host_name,
+  p.gathering_id, p.title, p.kinds, p.on_day as "on", p.attendance, p.recorded_by as "recordedByName", p.dispute,
+  p.disputed_at, p.outcome, p.answer, p.answered_by, p.answered_at`
+
+async function present(ctx: Context, rows: readonly Row[]): Promise<Participation[]> {
+  const names = await namesOf(ctx, [...new Set(rows.map(({ homeId }) => homeId))])
+  return rows.map(({ dispute: said, disputedAt, outcome, answer: answerText, answeredBy, answeredAt, ...row }) => ({
+    ...row,
+    homeName: names.get(row.homeId) ?? '',
+    dispute:
+      said === null || disputedAt === null
+        ? null
+        : {
+            text: said,
+            at: disputedAt,
+            answer:
+              outcome === null || answeredAt === null
+                ? null
+                : { outcome, text: answerText ?? '', byName: answeredBy ?? '', at: answeredAt },
+          },
+  }))
+}
+
+const read = async (ctx: Context, condition: RawBuilder<unknown>, tail: RawBuilder<unknown> = sql``): Promise<Participation[]> =>
+  present(ctx, await ctx.query(sql<Row>`select ${columns} from floating.participation p where ${condition} ${tail}`))
+
+const newest = sql`order by p.on_day desc, p.id limit 500`
+
+const withinYear = (year: number | undefined) =>
+  year === undefined ? sql`true` : sql`p.on_day between ${`${year}-01-01`} and ${`${year}-12-31`}`
+
+/** Those of this organisation and below, as home and as host; the same rows for both. */
+export function listAt(ctx: Context, node: Node, query: QueryOf<typeof contract.listParticipations>): Promise<Participation[]> {
+  const scope = new Scope(node.path)
+  return read(
+    ctx,
+    sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)}) and ${withinYear(query.year)}
+      and ${query.memberId === undefined ? sql`true` : sql`p.member_id = ${query.memberId}`}
+      and ${query.disputed === 'true' ? sql`p.dispute is not null and p.outcome is null` : sql`true`}`,
+    newest,
+  )
+}
+
+/** A member's, in one year. */
+export const listOf = (ctx: Context, county: string, memberId: string, year: number): Promise<Participation[]> =>
+  read(ctx, sql`p.county = ${county} and p.member_id = ${memberId} and ${withinYear(year)}`, newest)
+
+/** SQL: a new row of what a member took part in, as the host recorded it. */
+export const partOf = ({ county, id, memberId, name, homeId, path }: Stored, part: Readonly<Record<string, unknown>>) =>
+  insert('floating.participation', { county, id: randomUUID(), registrationId: id, memberId, name, organisationId: homeId, path, ...part })
+
+/**
+ * What the host's confirmed roster says of a member's part, written once. What a phone at the door brings later makes somebody who was missed
+ * present, unless an answered dispute has settled it.
+ */
+async function record(ctx: Context, guest: GuestThere, hostName: string, late: boolean): Promise<boolean> {
+  const registrations = await select(
+    ctx,
+    sql`r.member_id = ${guest.memberId} and r.out_on <= ${guest.heldOn}`,
+    sql`order by ${isOver}, r.out_on desc limit 20`,
+  )
+  // What lies before the pass or after the absence is no part of it, whoever was let in.
+  const registration = registrations.find((each) => isWithin(each, guest.heldOn))
+  if (registration === undefined) return false
+  const { county, memberId, homeId, path } = registration
+  const { gatheringId, title, kinds, attendance } = guest
+  const host = { hostCounty: guest.county, hostId: guest.organisationId, hostPath: guest.path, hostName }
+  const part = { ...host, gatheringId, title, kinds, onDay: guest.heldOn, attendance, recordedBy: guest.recorderName }
+  const rows = await ctx.query(sql`
+    ${partOf(registration, part)}
+    on conflict (county, member_id, gathering_id) where gathering_id is not null do ${
+      late
+        ? sql`update set attendance = excluded.attendance, recorded_by = excluded.recorded_by
+            where floating.participation.attendance <> 'PRESENT' and floating.participation.outcome is null`
+        : sql`nothing`
+    } returning id`)
+  if (rows.length === 0) return false
+  ctx.emit({
+    type: 'floating.participation.recorded',
+    county,
+    nodeId: homeId,
+    path,
+    subjectId: memberId,
+    data: { gatheringId },
+  })
+  return true
+}
+
+/**
+ * A guest who was admitted after the record had been confirmed: the roster is closed, what the three share is not. Home is outside the host's
+ * scope, so the row is written by the projection, which sees both.
+ */
+export function recordLate(ctx: Context, { county, id: nodeId, path }: Node, gatheringId: string, memberId: string, name: string): void {
+  ctx.emit({ type: lateGuest, county, nodeId, path, subjectId: gatheringId, data: { memberId, name, byName: ctx.account.name } })
+}
+
+const amended = 'meetings.gathering.amended'
+const lateGuest = 'floating.guest.late'
+const answered = 'floating.participation.answered'
+
+async function lateAt(ctx: Context, { county, subjectId, data }: Event): Promise<GuestThere[]> {
+  const held = await findRecord(ctx, county, subjectId)
+  if (held === undefined) return []
+  return [
+    {
+      ...held,
+      memberId: String(data['memberId']),
+      name: String(data['name']),
+      recorderName: String(data['byName']),
+      attendance: 'PRESENT',
+    },
+  ]
+}
+
+/** Takes in what hosts confirmed: rows for guests, and the step from “assigned” to “takes part”. */
+export const followRecords: Projection = {
+  name: 'floating.followRecords',
+  listens: ['meetings.gathering.confirmed', amended, lateGuest, answered],
+  async apply(ctx, events) {
+    for (const event of events) {
+      if (event.type === amended) {
+        if (event.data['field'] === 'attendance') await rollCorrected(ctx, event)
+        continue
+      }
+      if (event.type === answered) {
+        await corrected(ctx, event)
+        continue
+      }
+      const guests = event.type === lateGuest ? await lateAt(ctx, event) : await guestsAt(ctx, event.county, event.subjectId)
+      if (guests.length === 0) continue
+      const names = await namesOf(ctx, [...new Set(guests.map(({ organisationId }) => organisationId))])
+      for (const guest of guests) {
+        await record(ctx, guest, names.get(guest.organisationId) ?? '', event.type === lateGuest)
+        if (guest.attendance === 'PRESENT') await tookPart(ctx, guest)
+      }
+    }
+  },
+  // Rows are facts once written, with disputes and answers on them: reading the same records again adds only what is missing.
+  async reset() {},
+}
+
+/** Only the one who was corrected: others may have been admitted after the roll was closed. */
+async function rollCorrected(ctx: Context, event: Event): Promise<void> {
+  const guest = (await guestsAt(ctx, event.county, event.subjectId)).find(({ memberId }) => memberId === event.data['of'])
+  if (guest === undefined) return
+  const row = await ctx.find(sql<{ county: string; id: string }>`
+    update floating.participation set attendance = ${guest.attendance} where member_id = ${guest.memberId}
+      and gathering_id = ${event.subjectId} and attendance <> ${guest.attendance} and outcome is null returning county, id`)
+  if (row !== undefined) await corrected(ctx, { ...event, county: row.county, data: { participationId: row.id } })
+}
+
+async function tookPart(ctx: Context, { memberId, heldOn, path }: Pick<GuestThere, 'memberId' | 'heldOn' | 'path'>): Promise<void> {
+  const rows = await ctx.query(sql<{ county: string; id: string; first: boolean }>`
+    update floating.registration r set last_took_part_on = greatest(r.last_took_part_on, ${heldOn}::date),
+      state = case when r.state = 'ASSIGNED' and starts_with(${path}, r.host_path) then 'PARTICIPATING' else r.state end,
+      version = case when r.state = 'ASSIGNED' and starts_with(${path}, r.host_path) then r.version + 1 else r.version end
+    from floating.registration before
+    where before.county = r.county and before.id = r.id and r.member_id = ${memberId} and r.out_on <= ${heldOn}
+      and not ${isOver}
+    returning r.county, r.id, before.state = 'ASSIGNED' and r.state = 'PARTICIPATING' as first`)
+  for (const { county, id, first: isFirst } of rows) {
+    if (isFirst) await recordStep(ctx, { county, id }, { action: 'TAKE_PART', on: heldOn, side: 'RECORD' })
+    else await keepClocks(ctx, { county, id })
+  }
+}
+
+/** A corrected row changes when the member last took part, and with it the clocks. */
+async function corrected(ctx: Context, { county, data }: Event): Promise<void> {
+  // Events of earlier versions do not say which row it was.
+  const { participationId } = data
+  if (typeof participationId !== 'string') return
+  const row = await ctx.get(sql<{ id: string; memberId: string; heldOn: string; path: string; attendance: string }>`
+    select registration_id as id, member_id, on_day as "heldOn", coalesce(host_path, '') as path, attendance
+      from floating.participation where county = ${county} and id = ${participationId}`)
+  await ctx.query(sql`
+    update floating.registration r set last_took_part_on = (
+      select max(p.on_day) from floating.participation p where p.county = r.county and p.registration_id = r.id and p.attendance = 'PRESENT')
+    where r.county = ${county} and r.id = ${row.id}`)
+  if (row.attendance === 'PRESENT') await tookPart(ctx, row)
+  else await keepClocks(ctx, { county, id: row.id })
+}
+
+interface Disputed extends Row {
+  county: string
+  path: string
+  registrationId: string
+}
+
+/** The row that a dispute is about, locked. @throws DomainError NOT_FOUND */
+const disputed = (ctx: Context, id: string, mayRead: RawBuilder<unknown>): Promise<Disputed> =>
+  ctx.get(sql<Disputed>`
+    select ${columns}, p.county, p.path, p.registration_id from floating.participation p
+    where p.id = ${id} and ${mayRead} for update`)
+
+const homeOf = ({ homeId, county, path }: Disputed) => ({ id: homeId, county, path })
+
+/** Writes down what was said of a row, and tells those who read it. */
+async function change(
+  ctx: Context,
+  { id, county, homeId, memberId, hostId, registrationId }: Disputed,
+  changes: RawBuilder<unknown>,
+  notice: { kind: string; href?: string },
+  words: Parameters<typeof tell>[2],
+): Promise<void> {
+  await ctx.query(sql`update floating.participation set ${changes} where county = ${county} and id = ${id}`)
+  await tell(ctx, { id: registrationId, memberId, contactId: null, homeId, hostId }, words, { ...notice, once: id })
+}
+
+/** The member says that a row is wrong. The same words twice are one dispute; an answered one is not opened again. @throws DomainError NOT_FOUND, WRONG_STATE */
+export async function dispute(ctx: Context, participationId: string, text: string): Promise<Participation> {
+  const row = await disputed(ctx, participationId, sql`p.member_id = ${ctx.account.subjectId}`)
+  if (row.outcome !== null) {
+    throw cannot(
+      'WRONG_STATE',
+      '这条异议已经答复。仍有不同看法，请联系家乡支部。',
+      'This has been answered; ask your home branch if you still disagree.',
+    )
+  }
+  if (row.dispute !== text) {
+    const said = {
+      title: { zh: `${row.name}对${row.on}的参加记录有异议`, en: `${row.name} disputes the record of ${row.on}` },
+      body: {
+        zh: '请流入地核对后答复，本人和家乡支部都看得到。',
+        en: 'The host looks into it and answers; member and home see the answer.',
+      },
+    }
+    const words = { HOME: said, HOST: said }
+    await change(ctx, row, sql`dispute = ${text}, disputed_at = platform.now()`, { kind: 'floating.disputed' }, words)
+    ctx.happened('floating.participation.disputed', homeOf(row), row.memberId, { data: { participationId } })
+  }
+  return readAgain(ctx, row)
+}
+
+/** The host answers; corrected or not, the dispute stays with its answer. @throws DomainError NOT_FOUND, WRONG_STATE */
+export async function answer(
+  ctx: Context,
+  node: Node,
+  participationId: string,
+  input: BodyOf<typeof contract.answerDispute>,
+): Promise<Participation> {
+  const scope = new Scope(node.path)
+  const row = await disputed(ctx, participationId, sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)})`)
+  if (row.dispute === null) throw cannot('WRONG_STATE', '这条记录没有异议。', 'Nobody disputes this row.')
+  const { outcome, text } = input
+  const attendance = outcome === 'CORRECTED' ? (input.attendance ?? 'PRESENT') : row.attendance
+  const isRepeated = row.outcome === outcome && row.answer === text && row.attendance === attendance
+  if (row.outcome !== null && !isRepeated) throw cannot('WRONG_STATE', '已经答复过了。', 'It has been answered already.')
+  if (!isRepeated) {
+    await change(
+      ctx,
+      row,
+      sql`outcome = ${outcome}, answer = ${text}, answered_by = ${ctx.account.name}, answered_at = platform.now(), attendance = ${attendance}`,
+      { kind: 'floating.answered', href: `/floating/year/${row.on.slice(0, 4)}` },
+      { MEMBER: { title: { zh: `${row.hostName}答复了您的异议`, en: `${row.hostName} has answered you` }, body: { zh: text, en: text } } },
+    )
+    ctx.happened('floating.participation.answered', homeOf(row), row.memberId, { data: { participationId } })
+  }
+  return readAgain(ctx, row)
+}
+
+async function readAgain(ctx: Context, { county, id }: Disputed): Promise<Participation> {
+  const [row] = await read(ctx, sql`p.county = ${county} and p.id = ${id}`)
+  if (row === undefined) throw new DomainError('NOT_FOUND')
+  return row
+}

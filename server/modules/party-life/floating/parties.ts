@@ -1,0 +1,153 @@
+/**
+ * Who the caller is to a registration: home, its committee, host, or the member; whose part each operation is, and who leaves it to another person.
+ * The platform keeps both (`handleGuarded`).
+ */
+import type { Side } from '#contract/operation'
+import type { takeStep } from '#contract/party-life/floating'
+import { holds } from '#contract/roles'
+import { another } from '#modules/directory/organisations'
+import { type Call, type Context, DomainError, type Hands, type Node, Scope, sql } from '#platform'
+import { departureAdvice, type FloatAction, type FloatSide, floatSteps, floatStepsOf, isAnothers } from '#rules'
+import { type Entry, isOver, select, type Stored, type Whole } from './rows.ts'
+
+const within = (node: Node, path: string | null) => path !== null && new Scope(node.path).contains(path)
+
+/** On which sides somebody at this organisation stands; both, where home and host are below it. */
+export function sidesAt(ctx: Context, node: Node, { path, hostPath, branchPath }: Stored): FloatSide[] {
+  const { post } = ctx.caller
+  const sides: FloatSide[] = []
+  if (within(node, path)) {
+    sides.push('HOME')
+    if (post !== null && holds(post.role, 'issue:pass') && post.node.path !== path) sides.push('HOME_COMMITTEE')
+  }
+  if (within(node, hostPath) || within(node, branchPath)) sides.push('HOST')
+  return sides
+}
+
+/** Does a letter of the branch do, without a pass? */
+export const isShort = (stored: Stored): boolean => departureAdvice(stored, stored.county).advice === 'CERTIFICATE'
+
+/** Who does not take this step, since it is about themselves or what they registered: by their records, and by their accounts. */
+const handsIn = ({ memberId, hands }: Stored, action: FloatAction): { subjects: string[]; accounts: string[] } => ({
+  subjects: isAnothers(action) ? [memberId] : [],
+  accounts: floatSteps[action].notRegistrar === true ? hands : [],
+})
+
+/** Steps somebody at this organisation may take. @returns whether the pass is issued by another person, too */
+export function mayAt(ctx: Context, node: Node, stored: Stored): Pick<Whole, 'may' | 'ownHand'> {
+  if (ctx.caller.post?.role === 'ORG_DEPARTMENT') return { may: [], ownHand: false }
+  const { id, subjectId } = ctx.account
+  const all = floatStepsOf(stored, sidesAt(ctx, node, stored)).filter((action) => action !== 'CERTIFY' || isShort(stored))
+  const may = all.filter((action) => {
+    const { subjects, accounts } = handsIn(stored, action)
+    return !accounts.includes(id) && !(subjectId !== null && subjects.includes(subjectId))
+  })
+  return { may, ownHand: all.includes('ISSUE') && !may.includes('ISSUE') }
+}
+
+/**
+ * What this organisation reads of it. How somebody was looked for, what they reported home and what home noted are between the member and home
+ * (domain.md §3.2: home keeps membership, the host the daily life).
+ */
+export function seenFrom(ctx: Context, node: Node, stored: Stored, whole: Whole): Whole {
+  if (sidesAt(ctx, node, stored).includes('HOME')) return whole
+  const isOurs = ({ side, action }: Entry) => side === 'HOST' || side === 'HOME_COMMITTEE' || action === 'REPORT_IN'
+  const entries = whole.entries.map((entry) => (isOurs(entry) ? entry : { ...entry, how: '', note: '' }))
+  return { ...whole, entries, note: '', advice: [], toTry: [] }
+}
+
+/** A registration to which this organisation is a party, optionally locked. */
+export async function findAt(ctx: Context, node: Node, id: string, lock = false): Promise<Stored | undefined> {
+  const scope = new Scope(node.path)
+  const [stored] = await select(
+    ctx,
+    sql`r.id = ${id} and (${scope.covers(sql`r.path`)} or ${scope.covers(sql`r.host_path`)} or ${scope.covers(sql`r.branch_path`)})`,
+    sql``,
+    lock,
+  )
+  return stored
+}
+
+/** The same. @throws DomainError NOT_FOUND */
+export async function registrationAt(ctx: Context, node: Node, id: string, lock = false): Promise<Stored> {
+  const stored = await findAt(ctx, node, id, lock)
+  if (stored === undefined) throw new DomainError('NOT_FOUND')
+  return stored
+}
+
+/** The member's own open registration, or the last one. */
+export async function ownRegistration(ctx: Context, lock = false): Promise<Stored | undefined> {
+  const { subjectId } = ctx.account
+  if (subjectId === null) return undefined
+  const [stored] = await select(ctx, sql`r.member_id = ${subjectId}`, sql`order by ${isOver}, r.out_on desc limit 1`, lock)
+  return stored
+}
+
+/** Has the caller a registration that is open? */
+export async function isRegisteredOut(ctx: Context): Promise<boolean> {
+  const { subjectId } = ctx.account
+  if (subjectId === null) return false
+  const { out } = await ctx.get(sql<{ out: boolean }>`
+    select exists (select from floating.registration r where r.member_id = ${subjectId} and not ${isOver}) as out`)
+  return out
+}
+
+interface OfRegistration {
+  node: Node
+  params: { registrationId: string }
+}
+interface OfParticipation {
+  node: Node
+  params: { participationId: string }
+}
+
+/** Where the caller stands to a registration: on both sides, where home and host are below the caller; none, when the registration is not theirs. */
+export const standing = {
+  async sides(ctx: Context, { node, params }: OfRegistration): Promise<Side[]> {
+    const stored = await findAt(ctx, node, params.registrationId)
+    return stored === undefined ? [] : sidesAt(ctx, node, stored).filter((side) => side === 'HOME' || side === 'HOST')
+  },
+}
+
+/** A registration that is not there yet begins at home. */
+export const registering = {
+  async sides(ctx: Context, call: OfRegistration): Promise<Side[]> {
+    const here = await standing.sides(ctx, call)
+    return here.length === 0 ? ['HOME'] : here
+  },
+}
+
+/** Most steps take another person than the member. */
+export const stepping = {
+  ...standing,
+  async hands(ctx: Context, { node, params, body }: Call<typeof takeStep>): Promise<Hands> {
+    if (!isAnothers(body.action)) return {}
+    const may = floatSteps[body.action].by.includes('HOME_COMMITTEE') ? 'issue:pass' : 'write:floating'
+    return another(ctx, node, may, handsIn(await registrationAt(ctx, node, params.registrationId, true), body.action))
+  },
+}
+
+/** The host's opinion on a member is another's. */
+export const opining = {
+  ...standing,
+  async hands(ctx: Context, { node, params }: OfRegistration): Promise<Hands> {
+    const { memberId } = await registrationAt(ctx, node, params.registrationId, true)
+    return another(ctx, node, 'write:floating', { subjects: [memberId] })
+  },
+}
+
+/** The host answers a dispute; for a host outside the province home does. */
+export const answering = {
+  async sides(ctx: Context, { node, params }: OfParticipation): Promise<Side[]> {
+    const scope = new Scope(node.path)
+    const row = await ctx.find(sql<{ home: boolean; host: boolean }>`
+      select ${scope.covers(sql`p.path`)} as home, coalesce(${scope.covers(sql`p.host_path`)}, p.outside is not null) as host
+      from floating.participation p where p.id = ${params.participationId} and (${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)})`)
+    return [...(row?.home === true ? ['HOME' as const] : []), ...(row?.host === true ? ['HOST' as const] : [])]
+  },
+  async hands(ctx: Context, { node, params }: OfParticipation): Promise<Hands> {
+    const row = await ctx.find(sql<{ memberId: string }>`
+      select member_id from floating.participation where id = ${params.participationId} for update`)
+    return another(ctx, node, 'write:floating', { subjects: row === undefined ? [] : [row.memberId] })
+  },
+}

@@ -1,0 +1,55 @@
+/** Other provinces whose signature counts: their passes are good here, and what their hosts recorded is taken in. */
+import * as contract from '#contract/party-life/passes'
+import type { BodyOf } from '#contract/operation'
+import { calculateJwkThumbprint } from 'jose'
+import { cannot, type Context, mustAgree, type Node, type Services, sql, trustedKeys, trustKey, wrong } from '#platform'
+import { purposes, trustChanged } from './trust.ts'
+
+/**
+ * Registers a province by its root key, once another person agrees.
+ * @throws DomainError KIND_NOT_APPLICABLE below the province, KEY_MALFORMED, INVALID for this province itself, AGREEMENT_NEEDED
+ */
+export async function putPartner(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  kid: string,
+  body: BodyOf<typeof contract.putPartner>,
+): Promise<void> {
+  const { name, areaCode, key, since } = body
+  if (node.parentId !== null) {
+    throw cannot('KIND_NOT_APPLICABLE', '互认的省份由省级登记。', 'Partners are registered by the province.')
+  }
+  if ((await calculateJwkThumbprint(key)) !== kid) {
+    throw wrong(
+      'KEY_MALFORMED',
+      'params.kid',
+      '编号与公钥对不上（应为 RFC 7638 指纹）。',
+      'The id is not the thumbprint of the key (RFC 7638).',
+    )
+  }
+  if (node.county.startsWith(areaCode)) {
+    throw wrong(
+      'INVALID',
+      'body.areaCode',
+      '这是本省的代码，本省的根密钥不在这里登记。',
+      'This is our own province; its root is not registered here.',
+    )
+  }
+  if ((await trustedKeys(ctx, purposes.PARTNER, sql`k.kid = ${kid}`)).length === 0) {
+    await mustAgree(ctx, services, {
+      operation: contract.putPartner,
+      needs: 'agree:change',
+      node,
+      about: {
+        zh: `信任${name}（${areaCode}）的根密钥：它签发的活动证在本省有效。指纹 ${kid}。`,
+        en: `Trust the root key of ${name} (${areaCode}): passes it signs are good here. Thumbprint ${kid}.`,
+      },
+      asked: { params: { organisationId: node.id, kid }, body },
+    })
+  }
+  const from = `${since}T00:00:00+08:00`
+  await trustKey(ctx, { purpose: purposes.PARTNER, kid, holderId: null, name, area: areaCode, key, from, until: null })
+  ctx.happened('floating.trustedKey.partner', node, node.id, { person: null, data: { kid } })
+  ctx.after(trustChanged)
+}

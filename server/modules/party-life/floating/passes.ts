@@ -1,0 +1,115 @@
+/** The pass: issued by the home committee, bound to a phone by the member, printed by the branch. */
+import { randomInt } from 'node:crypto'
+import type * as contract from '#contract/party-life/passes'
+import type { BodyOf } from '#contract/operation'
+import { kidOf } from '#pass'
+import { cannot, type Context, DomainError, insert, type Node, type Secrets, sql, wrong } from '#platform'
+import { dayOf, type FloatMove, passValidUntil } from '#rules'
+import { type Copy, endCopies, findCopy, type HeldPass, makeCopy, restCopies } from './copies.ts'
+import { signerOf } from './keys.ts'
+import { ownRegistration, registrationAt } from './parties.ts'
+import { happened, type Stored } from './rows.ts'
+
+/** A number that nobody guesses, to be read out at a door or a counter. */
+export const numberOf = (county: string) =>
+  `${county}-${String(randomInt(10_000)).padStart(4, '0')}-${String(randomInt(10_000)).padStart(4, '0')}`
+
+/**
+ * Issues a pass by the committee's key; the one before ends.
+ * @returns its last day
+ * @throws DomainError ENDED, ISSUER_KEY_NEEDED
+ */
+export async function issue(
+  ctx: Context,
+  secrets: Secrets,
+  committee: Node,
+  stored: Stored,
+  passId: string,
+  issuedOn: string,
+): Promise<string> {
+  if (committee.ended) throw new DomainError('ENDED')
+  await signerOf(ctx, secrets, committee)
+  const { county, id, memberId } = stored
+  await settlePass(ctx, stored, { side: 'HOME_COMMITTEE', pass: 'CLOSED' }, '换发')
+  const validUntil = passValidUntil(issuedOn, county)
+  const decided = { issuerId: committee.id, state: 'ACTIVE', issuedOn, validUntil }
+  await ctx.query(insert('floating.pass', { county, id: passId, number: numberOf(county), registrationId: id, memberId, ...decided }))
+  return validUntil
+}
+
+/** Taking the member in, the host signs the pass with the home committee. */
+export const coSign = (ctx: Context, { county, id }: Stored, host: Node, on: string): Promise<unknown> =>
+  ctx.query(sql`
+    update floating.pass set co_signed_id = ${host.id}, co_signed_on = ${on} where county = ${county} and registration_id = ${id} and state = 'ACTIVE'`)
+
+/**
+ * What becomes of the pass and of its copies by a step. Copies out there are refused from the next list on.
+ * @param note the reason, where it is a decision on the pass itself
+ */
+export async function settlePass(
+  ctx: Context,
+  { county, id }: Stored,
+  { side, pass }: Pick<FloatMove, 'side' | 'pass'>,
+  note: string,
+): Promise<void> {
+  if (pass === null) return
+  const decides = side === 'HOME_COMMITTEE'
+  // Whoever is found again has the pass back, unless its committee had suspended it.
+  const mayWake =
+    decides || pass !== 'ACTIVE'
+      ? sql`true`
+      : sql`(select e.action from floating.entry e where e.county = ${county} and e.registration_id = ${id}
+          and e.action in ('ISSUE', 'SUSPEND', 'RESUME') order by e.at desc limit 1) is distinct from 'SUSPEND'`
+  const rows = await ctx.query(sql<{ id: string }>`
+    update floating.pass set state = ${pass}, reason = ${decides ? note : sql`reason`}
+    where county = ${county} and registration_id = ${id} and state in ('ACTIVE', 'SUSPENDED') and state <> ${pass} and ${mayWake} returning id`)
+  for (const { id: passId } of rows) {
+    if (pass === 'CLOSED' || pass === 'REVOKED') await endCopies(ctx, county, passId)
+    else await restCopies(ctx, county, passId, pass === 'SUSPENDED')
+  }
+}
+
+const heldBy = (ctx: Context, county: string, registrationId: string): Promise<(HeldPass & { state: string }) | undefined> =>
+  ctx.find(sql<HeldPass & { state: string }>`
+    select p.county, p.id as "passId", p.issuer_id, p.valid_until, r.name, r.organisation_id as "homeId", p.state
+    from floating.pass p join floating.registration r on r.county = p.county and r.id = p.registration_id
+    where p.county = ${county} and p.registration_id = ${registrationId} and p.state in ('ACTIVE', 'SUSPENDED') for update of p`)
+
+const notNow = () =>
+  cannot(
+    'WRONG_STATE',
+    '活动证现在不能使用：还没有发，或在暂停中、已到期，请联系支部。',
+    'There is no pass that can be used now; ask your branch.',
+  )
+
+/** Binds the member's own pass to the phone that holds this key; the copy on the phone before ends. @throws DomainError WRONG_STATE, ID_TAKEN */
+export async function bindMine(
+  ctx: Context,
+  secrets: Secrets,
+  copyId: string,
+  key: BodyOf<typeof contract.bindPass>,
+  origin: string,
+): Promise<Copy> {
+  const registration = await ownRegistration(ctx)
+  const pass = registration === undefined ? undefined : await heldBy(ctx, registration.county, registration.id)
+  if (registration === undefined || pass?.state !== 'ACTIVE' || pass.validUntil < dayOf(ctx.now)) throw notNow()
+  const thumbprint = await kidOf(key).catch(() => {
+    throw wrong('INVALID', 'body.x', '这把公钥不在 P-256 曲线上，请重新生成。', 'Not a point of P-256; make a new key.')
+  })
+  const known = await findCopy(ctx, pass, copyId, thumbprint)
+  if (known !== undefined) return known
+  await endCopies(ctx, pass.county, pass.passId, 'PHONE')
+  const copy = await makeCopy(ctx, secrets, pass, copyId, key, origin)
+  happened(ctx, registration, 'floating.registration.passBound', { passId: pass.passId })
+  return copy
+}
+
+/** A copy on paper, for those without a phone. @throws DomainError WRONG_STATE */
+export async function printCopy(ctx: Context, secrets: Secrets, node: Node, registrationId: string, copyId: string, origin: string) {
+  const registration = await registrationAt(ctx, node, registrationId, true)
+  const pass = await heldBy(ctx, registration.county, registration.id)
+  if (pass?.state !== 'ACTIVE' || pass.validUntil < dayOf(ctx.now)) throw notNow()
+  const copy = (await findCopy(ctx, pass, copyId, null)) ?? (await makeCopy(ctx, secrets, pass, copyId, null, origin))
+  happened(ctx, registration, 'floating.registration.passPrinted', { passId: pass.passId })
+  return { copy, registration, pass }
+}

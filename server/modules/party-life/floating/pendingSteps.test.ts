@@ -1,0 +1,379 @@
+/** Given somebody who leaves: whoever has to act next is told and finds it on their first page, and it goes when it is done. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import type { BodyIn } from '#contract/operation'
+import { getMyFloating, getRegistration, listFloatTurns, registerMyself, takeIn, takeMyStep, takeStep } from '#contract/party-life/floating'
+import { putHostPlace } from '#contract/party-life/hosts'
+import { getGathering, listMyGatherings, notifyGathering, putGathering } from '#contract/party-life/meetings'
+import { putMember, putStanding, transferMember } from '#contract/directory/members'
+import { listWhoLooked, requestCode, signIn } from '#contract/portal/identity'
+import { listNotifications } from '#contract/portal/notifications'
+import { answerDispute, disputeParticipation, getMyLedger } from '#contract/party-life/participations'
+import { getLetter, getMyLetter } from '#contract/portal/papers'
+import { putDoorCheck } from '#contract/party-life/passes'
+import { grantPost, listPosts } from '#contract/portal/posts'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { transact } from '#platform'
+import { addDays, holdWordings } from '#rules'
+import {
+  ago,
+  assigned,
+  begun,
+  bound,
+  confirmed,
+  departure,
+  issued,
+  openStory,
+  registered,
+  type Story,
+  takenIn,
+  today,
+} from '../../../test/floating.ts'
+import { agreed } from '../../../test/approvals.ts'
+import { memberBody } from '../../../test/membership.ts'
+import { readPdf } from '../../../test/pdf.ts'
+import { remind } from './jobs.ts'
+
+let place: OpenTestHouse
+let story: Story
+beforeAll(async () => {
+  place = await openTestHouse()
+})
+afterAll(() => place.close())
+beforeEach(async () => {
+  story = await openStory(place)
+})
+
+/** What somebody is asked to do, by their inbox and by their first page. */
+async function askedOf(person: Person, registrationId: string): Promise<{ told: string[]; turns: string[] }> {
+  await place.catchUp()
+  const { items: notices } = await person.call(listNotifications)
+  const { items } = await person.call(listFloatTurns)
+  return {
+    told: notices.filter(({ kind, href }) => kind.startsWith('floating.to') && href.includes(registrationId)).map(({ kind }) => kind),
+    turns: items.filter(({ people }) => people.some((one) => one.registrationId === registrationId)).map(({ turn }) => turn),
+  }
+}
+const nothing = { told: [], turns: [] }
+
+/** A gathering ahead that people have been told of. @returns its id */
+async function toldAhead(secretary: Person, organisationId: string, days: number): Promise<string> {
+  const params = { organisationId, gatheringId: randomUUID() }
+  const body = {
+    title: `第${days}天的党日`,
+    segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }],
+    mode: 'ONSITE' as const,
+    plannedStart: `${addDays(today, days)}T11:30:00.000Z`,
+  }
+  await secretary.call(putGathering, { params, body })
+  await secretary.call(notifyGathering, { params })
+  return params.gatheringId
+}
+
+// Was: of two who had the same place before them, whoever published last wrote over the other, and neither heard of it.
+test('a host place that somebody else has changed since is not written over', async () => {
+  const params = { organisationId: place.node('乙镇党委').id }
+  const [one, other] = [await place.signIn('COMMITTEE_ADMIN', '乙镇党委'), await place.signIn('COMMITTEE_ADMIN', '乙镇党委')]
+  const first = { address: '街上1号', hours: '每天', takesIn: true }
+  const { version } = await one.call(putHostPlace, { params, body: first })
+  expect((await other.call(putHostPlace, { params, body: first })).version, 'the same again').toBe(version)
+  expect(await other.refusal(putHostPlace, { params, body: { ...first, hours: '周一' } })).toMatchObject({ code: 'STALE_VERSION' })
+  await one.call(putHostPlace, { params, body: { ...first, address: '街上2号', version } })
+  const late = { params, body: { ...first, hours: '周一', version } }
+  expect(await other.refusal(putHostPlace, late)).toMatchObject({ code: 'STALE_VERSION' })
+})
+
+// Was: the committee that alone issues passes, and the host that has to find a branch, never learned that anybody waited.
+test('registered, issued, reported in, assigned: each hand-over is felt by whoever is next', async () => {
+  const { member, memberId, committee, secretary, hostBranch, branch, home } = story
+  const registrationId = randomUUID()
+  const { memberId: _memberId, ...body } = departure(memberId, { outOn: ago(3) })
+  await member.call(registerMyself, { params: { registrationId }, body })
+  expect(await askedOf(committee, registrationId)).toEqual({ told: ['floating.toIssue'], turns: ['ISSUE'] })
+  expect((await askedOf(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
+  // Was: “every look at your data is on record”, and nobody's look at where somebody works was.
+  await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
+  expect((await member.call(listWhoLooked)).items.map(({ operation }) => operation)).toContain('floating.getRegistration')
+
+  await issued(place, story, registrationId, today)
+  expect(await askedOf(committee, registrationId)).toEqual(nothing)
+
+  await hostBranch.call(putHostPlace, {
+    params: { organisationId: branch },
+    body: { address: '马街', hours: '每天', takesIn: true },
+  })
+  await member.call(takeMyStep, {
+    params: { registrationId, stepId: randomUUID() },
+    body: { action: 'REPORT_IN', on: today, hostId: branch },
+  })
+  expect(await askedOf(hostBranch, registrationId)).toEqual({ told: ['floating.toAssign'], turns: ['ASSIGN'] })
+  await hostBranch.call(takeStep, {
+    params: { organisationId: branch, registrationId, stepId: randomUUID() },
+    body: { action: 'ASSIGN', on: today },
+  })
+  expect(await askedOf(hostBranch, registrationId)).toEqual(nothing)
+  expect((await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })).branchId).toBe(branch)
+})
+
+// Was: “your branch writes a letter”, and nobody was asked to; printed, it had no number and no days, and never reached the phone.
+test('for a short absence the branch writes a letter, and the member has it on the phone', async () => {
+  const { member, memberId, committee, secretary, home } = story
+  const write = async (registrationId: string) => {
+    const params = { organisationId: home, registrationId, stepId: randomUUID() }
+    return secretary.ask(takeStep, { params, body: { action: 'CERTIFY', on: today } })
+  }
+  const [registrationId, until] = [randomUUID(), addDays(today, 29)]
+  const { memberId: _memberId, ...body } = departure(memberId, { outOn: today, expectedBackOn: until })
+  await member.call(registerMyself, { params: { registrationId }, body })
+  expect(await askedOf(committee, registrationId)).toEqual(nothing)
+  expect((await askedOf(secretary, registrationId)).turns).toEqual(['CERTIFY', 'NAME_CONTACT'])
+  expect(await member.refusal(getMyLetter)).toMatchObject({ status: 404 })
+  // Was: “get in touch by June” for a trip that ends in February.
+  const { registration } = await member.call(getMyFloating)
+  expect(registration?.clocks.map(({ ruleId }) => ruleId)).toEqual(['FLOW-RETURN'])
+
+  expect((await write(registrationId)).status).toBe(200)
+  expect((await askedOf(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
+  expect((await member.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('党员证明信开好了')
+  const { text } = readPdf((await member.ask(getMyLetter)).body as Buffer)
+  for (const said of [`〔${today.slice(0, 4)}〕第1号`, '起外出务工', '本信有效期30天']) expect(text).toContain(said)
+  const [other = ''] = await place.addMembers('甲村党支部', 1)
+  expect(await write(await registered(story, other)), 'that takes a pass').toMatchObject({ status: 409 })
+})
+
+// Was: the secretary was asked for a letter, and could not write it before the day of departure; and the member put another place and no day of return into
+// it, under the number the branch had given.
+test('a letter is taken along, and is good for the absence it was written for', async () => {
+  const { member, memberId, secretary, home } = story
+  const [registrationId, outOn] = [randomUUID(), addDays(today, 3)]
+  const { memberId: _memberId, ...body } = departure(memberId, { outOn, expectedBackOn: addDays(today, 20) })
+  await member.call(registerMyself, { params: { registrationId }, body })
+  const step = { params: { organisationId: home, registrationId, stepId: randomUUID() }, body: { action: 'CERTIFY' as const, on: today } }
+  const { version } = await secretary.call(takeStep, step)
+  const noted = { ...body, note: '春节前回来' }
+  const { registration } = await member.call(registerMyself, { params: { registrationId }, body: { ...noted, version } })
+  expect(registration?.hasLetter).toBe(true)
+  const longer = { ...noted, expectedBackOn: addDays(today, 60), version: registration?.version }
+  expect((await member.call(registerMyself, { params: { registrationId }, body: longer })).registration?.hasLetter).toBe(false)
+  expect(await member.refusal(getMyLetter)).toMatchObject({ status: 404 })
+  expect((await askedOf(secretary, registrationId)).turns).toContain('CERTIFY')
+})
+
+// Was: lost and found elsewhere, they had a letter for that place which nobody had written; and at a door an expelled member was asked for “the new one”.
+test('a letter is good no more once contact was lost, or the absence is over', async () => {
+  const { memberId, secretary, hostBranch, home, branch } = story
+  const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
+  const params = { organisationId: home, registrationId }
+  const take = (body: Omit<BodyIn<typeof takeStep>, 'on'>) =>
+    secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { on: today, ...body } })
+  expect((await take({ action: 'CERTIFY' })).hasLetter).toBe(true)
+  const letter = await secretary.ask(getLetter, { params })
+  const [presented = ''] = /Z[\d-]{16}/.exec(readPdf(letter.body as Buffer).text) ?? []
+  for (const how of ['PHONE', 'VISIT', 'FAMILY'] as const) await take({ action: 'CONTACT', how })
+  await take({ action: 'LOSE', note: '找过' })
+  const destination = { areaCode: '530302', place: '别处', unit: '', fixed: false }
+  expect(await take({ action: 'FIND', note: '来电', destination })).toMatchObject({ state: 'REGISTERED_OUT', hasLetter: false })
+  await take({ action: 'RETURN' })
+  await take({ action: 'CLOSE' })
+  const at = { organisationId: branch, gatheringId: await begun(story), checkId: randomUUID() }
+  const check = await hostBranch.call(putDoorCheck, {
+    params: at,
+    body: { presented, deviceAt: new Date().toISOString(), admitted: false },
+  })
+  expect(check.sentence.zh).toContain('向家乡支部核实')
+})
+
+// Was: after a member with a letter had been transferred, the next letter had the number of the last; and whoever had been expelled, or was back, still
+// took away a letter that says “is a member of the party”.
+test('no two letters of a branch have one number, and none outlives the absence or the membership', async () => {
+  const { secretary, committee, home } = story
+  const [first = '', second = '', third = '', fourth = ''] = await place.addMembers('甲村党支部', 4)
+  const write = async (memberId: string) => {
+    const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
+    const params = { organisationId: home, registrationId, stepId: randomUUID() }
+    const { entries } = await secretary.call(takeStep, { params, body: { action: 'CERTIFY', on: today } })
+    return { registrationId, number: Number(/第(\d+)号/.exec(entries.find(({ action }) => action === 'CERTIFY')?.note ?? '')?.[1]) }
+  }
+  const { number } = await write(first)
+  const { registrationId } = await write(second)
+  const moved = {
+    params: { organisationId: place.node('甲镇党委').id, memberId: first },
+    body: { branchId: place.node('乙村党支部').id, since: today },
+  }
+  await committee.call(transferMember, moved)
+  await place.catchUp()
+  // Was: it went along, and stood under the name of the new branch, which gives the same number to somebody else.
+  const gone = await place.signIn('MEMBER', '乙村党支部', { memberId: first })
+  expect((await gone.ask(getMyLetter)).status, 'the letter of the branch before').toBe(404)
+  // Was: the phone went on offering it, and then found nothing.
+  const offers = async (person: Person) => (await person.call(getMyFloating)).registration?.hasLetter
+  expect(await offers(gone)).toBe(false)
+  expect(await offers(await place.signIn('MEMBER', '甲村党支部', { memberId: second }))).toBe(true)
+  const both = await Promise.all([write(third), write(fourth)])
+  expect(new Set(both.map((letter) => letter.number - number))).toEqual(new Set([2, 3]))
+
+  const printed = async (memberId: string, of: string) => {
+    const member = await place.signIn('MEMBER', '甲村党支部', { memberId })
+    const asked = { params: { organisationId: home, registrationId: of } }
+    return [(await member.ask(getMyLetter)).status, (await secretary.ask(getLetter, asked)).status]
+  }
+  expect(await printed(second, registrationId)).toEqual([200, 200])
+  const body = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
+  await agreed(committee, () => secretary.call(putStanding, { params: { organisationId: home, memberId: second }, body }))
+  expect(await printed(second, registrationId), 'expelled').toEqual([404, 404])
+  const [back] = both
+  const params = { organisationId: home, registrationId: back.registrationId, stepId: randomUUID() }
+  await secretary.call(takeStep, { params, body: { action: 'RETURN', on: today } })
+  expect(await printed(third, back.registrationId), 'back').toEqual([404, 404])
+})
+
+// Was: nobody heard that the day of return had gone by, and a long silence was shown to nobody.
+test('days that have gone by wait for the home branch until it has been in touch', async () => {
+  const { memberId, secretary, home } = story
+  const [contactId = ''] = await place.addMembers('甲村党支部', 1)
+  const registrationId = await registered(story, memberId, { outOn: ago(300), expectedBackOn: ago(20), contactId })
+  expect((await askedOf(secretary, registrationId)).turns.toSorted()).toEqual(['CONTACT', 'RETURN'])
+  await secretary.call(takeStep, {
+    params: { organisationId: home, registrationId, stepId: randomUUID() },
+    body: { action: 'CONTACT', on: today, how: 'TALK' },
+  })
+  expect(await askedOf(secretary, registrationId)).toEqual(nothing)
+})
+
+// Was: assigned while they had no account, they were called to gatherings that they could not open, for ever.
+test.each(['a post', 'signing in'] as const)(
+  'whoever gets an account by %s after the host has placed them finds its gatherings',
+  async (way) => {
+    const { secretary, home, host, branch, hostCommittee } = story
+    const memberId = randomUUID()
+    const phone = way === 'signing in' ? '19988887778' : '19988887777'
+    const name = way === 'signing in' ? '张绍华' : '张绍明'
+    await secretary.call(putMember, { params: { organisationId: home, memberId }, body: memberBody({ name, phone }) })
+    const registrationId = await registered(story, memberId)
+    await issued(place, story, registrationId)
+    const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
+    await hostCommittee.call(takeIn, {
+      params: { organisationId: host, stepId: randomUUID() },
+      body: { presented: pass?.number ?? '', on: ago(20) },
+    })
+    await assigned(story, registrationId)
+    const guard = await place.signIn('SECURITY_ADMIN', '省委')
+    const ways = {
+      'a post': () =>
+        guard.call(grantPost, {
+          params: { organisationId: home, postId: randomUUID() },
+          body: { name, phone, role: 'MEMBER', from: today, until: null },
+        }),
+      'signing in': async () => {
+        await place.stranger.call(requestCode, { body: { phone } })
+        const sent = () => /\d{6}/.exec(place.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0]
+        await expect.poll(sent).toBeDefined()
+        await place.stranger.call(signIn, { body: { phone, code: sent(), deviceId: randomUUID() } })
+      },
+    }
+    await ways[way]()
+    const { items } = await guard.call(listPosts, { params: { organisationId: branch }, query: { limit: 50 } })
+    expect(items.filter(({ personName }) => personName === name).map(({ role }) => role)).toEqual(['GUEST'])
+  },
+)
+
+// Was: a guest placed after the notice was on no list until the day, and never told; at home they were still expected.
+test('who is placed joins what people were told of already, and is excused at home', async () => {
+  const { member, memberId, secretary, home, hostBranch, branch } = story
+  const [there, here] = [await toldAhead(hostBranch, branch, 5), await toldAhead(secretary, home, 6)]
+  await place.catchUp()
+  const registrationId = await registered(story, memberId)
+  await issued(place, story, registrationId)
+  await takenIn(story, await bound(member))
+  await assigned(story, registrationId)
+  await place.catchUp()
+  const rowAt = async (person: Person, organisationId: string, gatheringId: string) =>
+    (await person.call(getGathering, { params: { organisationId, gatheringId } })).roster.find((row) => row.memberId === memberId)
+  expect(await rowAt(hostBranch, branch, there)).toMatchObject({ capacity: 'FLOW_IN', state: 'EXPECTED' })
+  expect(await rowAt(secretary, home, here)).toMatchObject({ state: 'EXCUSED_LONG_TERM', leaveReason: 'FLOATING' })
+  const notice = (await member.call(listNotifications)).items.find(({ href }) => href.endsWith(there))
+  // Was: "您是丙村党支部的党员", which they are not.
+  expect(notice?.because.zh).toContain('已编入丙村党支部')
+})
+
+// Was: "实到 0 / 应到 12" for somebody excused at home who had taken part at the host all year.
+test('what one was excused from counts for nothing, what one did at the host counts', async () => {
+  const { member, memberId, hostCommittee, host, secretary, home } = story
+  const [chair = ''] = await place.addMembers('甲村党支部', 2)
+  const registrationId = await registered(story, memberId)
+  await issued(place, story, registrationId)
+  await takenIn(story, await bound(member))
+  await assigned(story, registrationId)
+  const recorder = await place.signIn('RECORDER', '甲村党支部')
+  const atHome = { ...story, hostBranch: secretary, hostRecorder: recorder, branch: home, hostMemberId: chair }
+  for (const at of [story, atHome]) await confirmed(at, await begun(at))
+  await place.catchUp()
+  expect(await member.call(listMyGatherings)).toMatchObject({ present: 0, expected: 1 })
+  // Having moved on, one keeps what is on record there.
+  await hostCommittee.call(takeStep, {
+    params: { organisationId: host, registrationId, stepId: randomUUID() },
+    body: { action: 'MOVE', on: today, destination: { areaCode: '530111', fixed: false } },
+  })
+  const { elsewhere, expected } = await member.call(listMyGatherings)
+  expect({ expected, at: elsewhere.map(({ hostName }) => hostName) }).toEqual({ expected: 1, at: ['丙村党支部'] })
+})
+
+// Was: told to nobody — a report to the branch, another day of return, a host that is left, and the return itself, after which home still excused them.
+test('what one side does the others hear of, and whoever is back is expected at home again', async () => {
+  const { member, memberId, secretary, home, hostBranch } = story
+  const registrationId = await registered(story, memberId, { outOn: ago(40) })
+  await issued(place, story, registrationId)
+  await takenIn(story, await bound(member))
+  await assigned(story, registrationId)
+  const gatheringId = await toldAhead(secretary, home, 7)
+  const step = (action: 'REPORT_BACK' | 'RETURN', note = '') => ({ action, on: today, note })
+  await member.call(takeMyStep, { params: { registrationId, stepId: randomUUID() }, body: step('REPORT_BACK', '都好') })
+  const { registration } = await member.call(getMyFloating)
+  if (registration === null) throw new Error('not away')
+  const { reason, destination, outOn, version } = registration
+  const changed = { reason, destination, outOn, version, expectedBackOn: today }
+  await member.call(registerMyself, { params: { registrationId }, body: changed })
+  expect((await askedOf(secretary, registrationId)).turns).toContain('RETURN')
+  const params = { organisationId: home, registrationId, stepId: randomUUID() }
+  await secretary.call(takeStep, { params, body: step('RETURN') })
+  await place.catchUp()
+  const toldTo = async (person: Person) =>
+    (await person.call(listNotifications)).items.filter(({ kind }) => kind.startsWith('floating.')).map(({ title }) => title.zh)
+  const { name } = registration
+  expect(await toldTo(secretary)).toEqual(expect.arrayContaining([`${name}已在乙镇党委报到`, `${name}向支部汇报了`, `${name}改了外出登记`]))
+  expect(await toldTo(hostBranch)).toContain(`${name}已经返回家乡支部`)
+  expect(await toldTo(member)).toContain('欢迎回来：活动证已经查验')
+  const { roster } = await secretary.call(getGathering, { params: { organisationId: home, gatheringId } })
+  expect(roster.find((row) => row.memberId === memberId)).toMatchObject({ state: 'EXPECTED', leaveReason: null })
+})
+
+// Was: the branch of the host was told of a dispute and had no page for it on the phone, and nothing on the first one.
+test('a dispute waits for the host until it is answered', async () => {
+  const { member, memberId, hostBranch, branch } = story
+  const registrationId = await registered(story, memberId)
+  await issued(place, story, registrationId)
+  await takenIn(story, await bound(member))
+  await assigned(story, registrationId)
+  await confirmed(story, await begun(story))
+  await place.catchUp()
+  const { participations } = await member.call(getMyLedger, { params: { year: Number(today.slice(0, 4)) } })
+  const participationId = participations[0]?.id ?? ''
+  await member.call(disputeParticipation, { params: { participationId }, body: { text: '我在场' } })
+  expect((await askedOf(hostBranch, registrationId)).turns).toEqual(['ANSWER'])
+  const params = { organisationId: branch, participationId }
+  await hostBranch.call(answerDispute, { params, body: { outcome: 'CORRECTED', text: '在场' } })
+  expect((await askedOf(hostBranch, registrationId)).turns).toEqual([])
+})
+
+// Was: the clock ran by what the county had laid down, and the notice named the general document as its source.
+test('a clock that has run out names the document it runs by', async () => {
+  const source = '甲县组发〔2026〕9号'
+  holdWordings([{ ruleId: 'FLOW-CONTACT', at: '532530', from: ago(400), params: { months: 1, min: 1 }, source, article: null }])
+  await registered(story, story.memberId)
+  await transact(place.house.jobsPool, (ctx) => remind(ctx), { now: new Date(`${today}T09:20:00+08:00`) })
+  holdWordings([])
+  const { items } = await story.secretary.call(listNotifications)
+  const notice = items.find(({ body }) => body.zh.includes(source))
+  expect(notice?.because.zh).toMatch(/^您是联系人/)
+  expect(notice?.because.zh).not.toContain('中国共产党党员教育管理工作条例')
+})

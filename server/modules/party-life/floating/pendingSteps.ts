@@ -1,0 +1,303 @@
+/**
+ * 轮到谁: what the way of somebody away waits for, and who takes the next step. One table says it for the first page of whoever acts next, for the
+ * list of tasks and for the notice that tells them; it is read from what is on record, so a turn ends when the step is taken, whoever took it.
+ */
+import type { z } from 'zod'
+import { type FloatTurn, floatTurns } from '#contract/party-life/floating'
+import { holds, roleNames } from '#contract/roles'
+import { directlyBelow, findNode, namesOf, whoElse } from '#modules/directory/organisations'
+import { type Context, fewNames, type Node, notify, type RawBuilder, Scope, type Sentence, sql, takeBack, type Task } from '#platform'
+import { addDays, citationOf, count, dayOf, everywhere } from '#rules'
+import type { Stored } from './rows.ts'
+
+type Turn = z.output<typeof FloatTurn>
+/** Whose turn it is: the branch at home, its committee, or the host. */
+type By = 'HOME' | 'HOME_COMMITTEE' | 'HOST'
+
+interface Kind {
+  by: By
+  /** SQL over rows `r` of floating.registration; a dispute stands in another table. */
+  when?: (today: string) => RawBuilder<boolean>
+  /** Who waits for what. */
+  title: (names: Sentence) => Sentence
+  /** The word on the button. */
+  act: Sentence
+  /** Of the list on the console, to show all of them. */
+  filter?: string
+  /** It begins by what somebody else has just done, so whoever is next is told at once. The others have a day, and `jobs.ts` tells of it. */
+  told?: { kind: string; may: 'issue:pass' | 'write:floating'; body: Sentence; ruleId: string }
+}
+
+/** What ends by a certain day is asked for so many days before. */
+const soonDays = 14
+/** So many people are named of each turn. */
+const mostNamed = 20
+
+/** SQL: is somebody away, and is there contact with them? */
+const inTouch = sql<boolean>`r.state in ('REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED')`
+/** SQL: short absences get a letter of the branch and no pass. */
+const isShort = () => sql<boolean>`
+  coalesce(r.expected_back_on < r.out_on + make_interval(months => ${count('FLOW-CERTIFICATE', 'underMonths', everywhere)}), false)`
+/** SQL: has this clock run out by a day without a word since? Being in touch settles it for now. */
+const unheard = (ruleId: string, by: string) => sql<boolean>`
+  (${inTouch} and r.clocks ->> ${ruleId} <= ${by} and coalesce(r.last_contact_on::text, '') <= r.clocks ->> ${ruleId})`
+const yesterday = (today: string) => addDays(today, -1)
+const soon = (today: string) => addDays(today, soonDays)
+
+/** The whole way of an absence. */
+const kinds: Record<Turn['turn'], Kind> = {
+  ISSUE: {
+    by: 'HOME_COMMITTEE',
+    when: () => sql`(r.state = 'REGISTERED_OUT' and not ${isShort()})`,
+    title: ({ zh, en }) => ({ zh: `给${zh}发流动党员活动证`, en: `Waiting for an activity pass: ${en}` }),
+    act: { zh: '发证', en: 'Issue it' },
+    filter: 'state=REGISTERED_OUT',
+    told: {
+      kind: 'floating.toIssue',
+      may: 'issue:pass',
+      body: {
+        zh: '他已登记外出，发了证才能到流入地报到。请核对去向后发证。',
+        en: 'Registered out; with the pass they report in at a host. Check where they go, then issue it.',
+      },
+      ruleId: 'FLOW-PASS',
+    },
+  },
+  CERTIFY: {
+    by: 'HOME',
+    when: (today) => sql`(r.state = 'REGISTERED_OUT' and ${isShort()} and r.expected_back_on >= ${today}
+      and not exists (select from floating.entry e where e.county = r.county and e.registration_id = r.id and e.letter_of = r.organisation_id))`,
+    title: ({ zh, en }) => ({
+      zh: `${zh}外出时间不长，等支部开党员证明信`,
+      en: `${en} will be away for a short time and waits for a letter of membership`,
+    }),
+    act: { zh: '开证明信', en: 'Write the letter' },
+  },
+  RENEW: {
+    by: 'HOME_COMMITTEE',
+    // A pass that was taken back is not renewed by itself.
+    when: (today) => sql`(${inTouch} and r.clocks ->> 'FLOW-PASS-VALID' < ${soon(today)} and exists (select from floating.pass p
+      where p.county = r.county and p.registration_id = r.id and p.valid_until = r.valid_until and p.state in ('ACTIVE', 'EXPIRED')))`,
+    title: ({ zh, en }) => ({ zh: `${zh}的活动证快到期了`, en: `The pass ends soon: ${en}` }),
+    act: { zh: '换证', en: 'Renew it' },
+    filter: 'clock=FLOW-PASS-VALID',
+  },
+  NAME_CONTACT: {
+    by: 'HOME',
+    when: () => sql`(${inTouch} and r.contact_id is null)`,
+    title: ({ zh, en }) => ({ zh: `${zh}外出，还没有支部联系人`, en: `Away without a contact person: ${en}` }),
+    act: { zh: '定联系人', en: 'Name one' },
+  },
+  ARRIVE: {
+    by: 'HOME',
+    when: (today) => unheard('FLOW-ARRIVE', yesterday(today)),
+    title: ({ zh, en }) => ({ zh: `${zh}过了期限还没有报到`, en: `Should have reported in by now: ${en}` }),
+    act: { zh: '问一问', en: 'Ask them' },
+    filter: 'clock=FLOW-ARRIVE',
+  },
+  CONTACT: {
+    by: 'HOME',
+    when: (today) => sql`(${inTouch} and r.clocks ->> 'FLOW-CONTACT' < ${soon(today)})`,
+    title: ({ zh, en }) => ({ zh: `${zh}在外地，该联系一次了`, en: `Away, and due to hear from you: ${en}` }),
+    act: { zh: '去联系', en: 'Get in touch' },
+    filter: 'clock=FLOW-CONTACT',
+  },
+  RETURN: {
+    by: 'HOME',
+    when: (today) => unheard('FLOW-RETURN', today),
+    title: ({ zh, en }) => ({ zh: `${zh}预计已经返回`, en: `Expected back by now: ${en}` }),
+    act: { zh: '问一问', en: 'Ask them' },
+    filter: 'clock=FLOW-RETURN',
+  },
+  TRANSFER: {
+    by: 'HOME',
+    when: (today) => unheard('FLOW-TRANSFER', yesterday(today)),
+    title: ({ zh, en }) => ({
+      zh: `${zh}在固定地点满六个月，商量转接组织关系`,
+      en: `Six months at a fixed place, talk about a transfer: ${en}`,
+    }),
+    act: { zh: '去商量', en: 'Talk about it' },
+    filter: 'clock=FLOW-TRANSFER',
+  },
+  ASSIGN: {
+    by: 'HOST',
+    when: () => sql`r.state = 'REPORTED_IN'`,
+    title: ({ zh, en }) => ({ zh: `${zh}来报到了，等编入支部`, en: `Reported in, to be assigned to a branch: ${en}` }),
+    act: { zh: '编入支部', en: 'Assign' },
+    filter: 'state=REPORTED_IN',
+    told: {
+      kind: 'floating.toAssign',
+      may: 'write:floating',
+      body: { zh: '编入支部后，那里的活动会出现在他的手机上。', en: 'Once assigned, the gatherings of that branch appear on their phone.' },
+      ruleId: 'FLOW-LIFE',
+    },
+  },
+  RING: {
+    by: 'HOST',
+    when: (today) => unheard('FLOW-RADAR', yesterday(today)),
+    title: ({ zh, en }) => ({ zh: `${zh}好久没来参加活动`, en: `Not seen at a gathering for long: ${en}` }),
+    act: { zh: '打个电话', en: 'Ring them' },
+    filter: 'clock=FLOW-RADAR',
+  },
+  ANSWER: {
+    by: 'HOST',
+    title: ({ zh, en }) => ({ zh: `${zh}对参加记录有异议`, en: `A record is disputed by: ${en}` }),
+    act: { zh: '去答复', en: 'Answer' },
+  },
+}
+
+/**
+ * Members below who would have to look after themselves, since they lead the branch that is to act and nobody else there does. Each of them is up to the nearest
+ * superior who has somebody; these are up to this one. Looked for from here down, no further than where somebody else can act or nobody is away.
+ */
+async function withoutAnother(ctx: Context, node: Node): Promise<{ memberId: string; placeId: string }[]> {
+  const able = roleNames.filter((role) => holds(role, 'write:floating', true))
+  const alone: { memberId: string; placeId: string }[] = []
+  /** SQL: is anybody registered out from there or taken in there, at any place inside it? */
+  const isConcerned = sql.join(
+    [sql`r.path`, sql`r.host_path`, sql`r.branch_path`].map(
+      (path) => sql`exists (select from floating.registration r where ${path} >= o.path and ${path} < left(o.path, -1) || '0')`,
+    ),
+    sql` or `,
+  )
+  /** Places that have nobody, or one person alone, who then is the only one it can be about further down. */
+  let passed = new Map<string, string | undefined>([[node.id, undefined]])
+  while (passed.size > 0) {
+    const below = await ctx.query(sql<{ id: string; parentId: string; people: string[]; isOut: boolean }>`
+      select o.id, o.parent_id, t.people, exists (select from floating.registration r where r.member_id = t.people[1]) as is_out
+      from (${directlyBelow([...passed.keys()])}) o cross join lateral (select array(
+        select distinct coalesce(a.subject_id, a.id) from platform.post p join platform.account a on a.id = p.account_id
+        where p.node_id = o.id and p.role = any(${able}::text[]) and a.closed_at is null and p.from_day <= platform.today()
+          and (p.until_day is null or p.until_day >= platform.today()) limit 2) as people) t where ${isConcerned}`)
+    const next: typeof passed = new Map()
+    for (const { id, parentId, people, isOut } of below) {
+      const [only, [person, another]] = [passed.get(parentId), people]
+      if (another !== undefined || (person !== undefined && (!isOut || (only ?? person) !== person))) continue
+      if (person !== undefined) alone.push({ memberId: person, placeId: id })
+      next.set(id, person ?? only)
+    }
+    passed = next
+  }
+  return alone
+}
+
+/** What waits for the caller, in the post they act in. */
+export async function myTurns(ctx: Context): Promise<Turn[]> {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'write:floating')) return []
+  const { node } = post
+  const { id, subjectId } = ctx.account
+  const alone = await withoutAnother(ctx, node)
+  const scope = new Scope(node.path)
+  /** SQL: is it up to this place, and to another person than the member? Found by the paths at which it stands: mostly here alone. */
+  const isOurs = (place: RawBuilder<unknown>, member: RawBuilder<unknown>, ...paths: RawBuilder<unknown>[]) => {
+    const near = paths.map((path) => (alone.length === 0 ? sql`${path} = ${node.path}` : scope.covers(path)))
+    return sql<boolean>`((${sql.join(near, sql` or `)}) and ${member} is distinct from ${subjectId} and (${place} = ${node.id} or (${member}, ${place}) in (
+      select * from unnest(${alone.map(({ memberId }) => memberId)}::uuid[], ${alone.map(({ placeId }) => placeId)}::uuid[]))))`
+  }
+  const reach: Record<By, RawBuilder<boolean>> = {
+    HOME: isOurs(sql`r.organisation_id`, sql`r.member_id`, sql`r.path`),
+    // Nobody issues a pass on what they registered, nor to themselves.
+    HOME_COMMITTEE: holds(post.role, 'issue:pass')
+      ? sql`(${scope.covers(sql`r.path`)} and not ${id} = any(r.hands) and r.member_id is distinct from ${subjectId})`
+      : sql`false`,
+    HOST: isOurs(sql`coalesce(r.branch_id, r.host_id)`, sql`r.member_id`, sql`r.host_path`, sql`r.branch_path`),
+  }
+  const today = dayOf(ctx.now)
+  const waiting = floatTurns.flatMap((turn) => {
+    const { by, when } = kinds[turn]
+    if (when === undefined) return []
+    return sql`(select ${turn} as turn, r.id, r.member_id, r.name, r.organisation_id as "homeId",
+      concat_ws(' · ', nullif(r.place, ''), nullif(r.unit, '')) as place, count(*) over ()::int as count
+      from floating.registration r where ${reach[by]} and ${when(today)} order by r.out_on desc, r.id limit ${mostNamed})`
+  })
+  // For a host outside the province home answers.
+  const disputed = sql`(select 'ANSWER', p.registration_id, p.member_id, p.name, p.organisation_id, p.title, count(*) over ()::int
+    from floating.participation p where ${isOurs(sql`coalesce(p.host_id, p.organisation_id)`, sql`p.member_id`, sql`p.path`, sql`p.host_path`)}
+      and p.dispute is not null and p.outcome is null order by p.disputed_at limit ${mostNamed})`
+  const rows = await ctx.query(sql<{
+    turn: Turn['turn']
+    id: string
+    memberId: string
+    name: string
+    homeId: string
+    place: string
+    count: number
+  }>`
+    ${sql.join([...waiting, disputed], sql` union all `)}`)
+  const homes = await namesOf(ctx, [...new Set(rows.map(({ homeId }) => homeId))])
+  return floatTurns.flatMap((turn) => {
+    const here = rows.filter((row) => row.turn === turn)
+    const [first] = here
+    if (first === undefined) return []
+    const { by, title, act } = kinds[turn]
+    // Home knows where they belong, and is told where they are; for the others it is the other way round.
+    const people = here.map(({ id: registrationId, memberId, name, homeId, place }) => ({
+      registrationId,
+      memberId,
+      name,
+      about: by === 'HOME' ? place : [homes.get(homeId) ?? '', place].filter((part) => part !== '').join(' · '),
+    }))
+    const names = fewNames(
+      here.map(({ name }) => name),
+      first.count,
+    )
+    return [{ turn, title: title(names), act, side: by === 'HOST' ? ('IN' as const) : ('OUT' as const), count: first.count, people }]
+  })
+}
+
+/** Where it is done on the console: the first who waits, beside the list of all. */
+function placeOf({ turn, side, count: all, people }: Turn): string {
+  if (turn === 'ANSWER') return '/console/floating/participations?disputed=true'
+  const { filter } = kinds[turn]
+  return `/console/floating?side=${side}${filter === undefined || all === 1 ? '' : `&${filter}`}&id=${people[0]?.registrationId ?? ''}`
+}
+
+export const tasksOf = async (ctx: Context): Promise<Task[]> =>
+  (await myTurns(ctx)).map((one) => {
+    const { turn, title, act, people } = one
+    const about = people.length === 1 ? (people[0]?.about ?? '') : ''
+    return {
+      key: `floating ${ctx.post.node.id} ${turn}`,
+      kind: `floating.${turn}`,
+      title,
+      act,
+      note: { zh: about, en: about },
+      href: placeOf(one),
+      postId: ctx.post.id,
+      since: null,
+      due: null,
+    }
+  })
+
+/** Tells whoever has to act next, and takes back what has been done. */
+export async function tellTurns(ctx: Context, { county, id, memberId, name, homeId, hostId, hands }: Stored): Promise<void> {
+  for (const { by, when, title, told } of Object.values(kinds)) {
+    if (told === undefined || when === undefined) continue
+    const once = `${told.kind}:${id}`
+    const waits = await ctx.find(
+      sql`select from floating.registration r where r.county = ${county} and r.id = ${id} and ${when(dayOf(ctx.now))}`,
+    )
+    const place = by === 'HOST' ? hostId : homeId
+    const node = waits === undefined || place === null ? undefined : await findNode(ctx, place)
+    if (node === undefined) {
+      await takeBack(ctx, [once])
+      continue
+    }
+    const next = await whoElse(ctx, node, told.may, { subjects: [memberId], accounts: by === 'HOST' ? [] : hands })
+    await notify(
+      ctx,
+      next.map(({ accountId }) => ({
+        accountId,
+        kind: told.kind,
+        title: title({ zh: name, en: name }),
+        body: told.body,
+        because: { zh: `现在轮到您办。依据：${citationOf(told.ruleId)}`, en: `It is your turn. ${citationOf(told.ruleId)}` },
+        href: hrefOf(by === 'HOST' ? 'IN' : 'OUT', id),
+        once,
+      })),
+    )
+  }
+}
+
+/** Where what waits for somebody is done: a page of the phone, and the record on the console. */
+export const hrefOf = (side: 'OUT' | 'IN', registrationId: string): string => `/floating/turns?side=${side}&id=${registrationId}`

@@ -1,0 +1,97 @@
+/** Registering somebody out: by the branch, or by the member. The same request twice is one registration. */
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/floating'
+import { findMember, findSelf, type Known, rosterOf } from '#modules/directory/members'
+import { findNode } from '#modules/directory/organisations'
+import { type Context, DomainError, hashOf, type Node, refuseMisfit, save, sentAgain, sql, wrong } from '#platform'
+import { departureAmiss } from '#rules'
+import { tell } from './notifications.ts'
+import { isShort } from './parties.ts'
+import { endLetters, happened, keepClocks, refuseTaken, select, type Stored, isOver } from './rows.ts'
+
+type Input = Omit<z.output<typeof contract.RegistrationInput>, 'memberId'>
+
+/** By the branch. @throws DomainError NOT_ON_ROSTER, ALREADY_OUT, STALE_VERSION, ID_TAKEN, DATES_DISAGREE */
+export async function registerOut(ctx: Context, branch: Node, id: string, memberId: string, input: Input): Promise<void> {
+  const member = await findMember(ctx, branch, memberId)
+  if (member === undefined || !member.attends) {
+    throw wrong('NOT_ON_ROSTER', 'body.memberId', '不是这里的党员，请从名单中选择。', 'Not a member here; choose one from the list.')
+  }
+  await put(ctx, member, id, input)
+}
+
+/** By the member. @throws DomainError NOT_FOUND for somebody without a record of a member, and as above */
+export async function registerSelf(ctx: Context, id: string, input: Input): Promise<void> {
+  const member = await findSelf(ctx)
+  if (member === undefined || !member.attends) throw new DomainError('NOT_FOUND')
+  const stored = await put(ctx, member, id, input)
+  if (stored === undefined) return
+  const contact =
+    stored.contactId === null
+      ? { zh: '请核对去向，定一名支部联系人', en: 'Check where they go and name a contact person' }
+      : { zh: '请核对去向', en: 'Check where they go' }
+  const paper = isShort(stored)
+    ? { zh: '再开一封党员证明信给他。', en: 'then write a letter of membership.' }
+    : { zh: '发活动证的事已经提醒党委。', en: 'the committee has been asked for a pass.' }
+  const { name, expectedBackOn, version } = stored
+  const said =
+    input.version === undefined
+      ? {
+          title: { zh: `${name}登记了外出`, en: `${name} has registered out` },
+          body: { zh: `${contact.zh}；${paper.zh}`, en: `${contact.en}; ${paper.en}` },
+        }
+      : {
+          title: { zh: `${name}改了外出登记`, en: `${name} has changed the registration` },
+          body: { zh: `预计返回：${expectedBackOn ?? '没有定'}。`, en: `Expected back: ${expectedBackOn ?? 'not said'}.` },
+        }
+  await tell(ctx, stored, { HOME: said }, { kind: 'floating.registered', once: `${id}:${version}` })
+}
+
+/** @returns what is stored now, or undefined when the same was there already */
+async function put(ctx: Context, member: Known, id: string, input: Input): Promise<Stored | undefined> {
+  const { county, memberId } = member
+  const { version, ...content } = input
+  const hash = hashOf([memberId, content])
+  refuseMisfit(departureAmiss(input))
+  const [before] = await select(ctx, sql`r.county = ${county} and r.id = ${id}`, sql``, true)
+  if (sentAgain(before, { memberId }, { contentHash: hash }, version) !== undefined) return undefined
+  if (before === undefined) {
+    await refuseTaken(ctx, county, id)
+    await refuseSecond(ctx, member)
+  }
+  const contactName = await contactOf(ctx, member, input.contactId)
+  const { name, phoneMasked, organisationId, path } = member
+  const { destination, ...said } = content
+  const hands = [...(before?.hands ?? []), ctx.account.id]
+  const first = { memberId, name, phoneMasked, organisationId, path, state: 'REGISTERED_OUT' }
+  await ctx.query(
+    save('floating.registration', before, { county, id }, { ...said, ...destination, contactName, contentHash: hash, hands }, first),
+  )
+  const stored = await keepClocks(ctx, { county, id })
+  if (before !== undefined && letterSays(before) !== letterSays(stored)) await endLetters(ctx, stored)
+  happened(ctx, stored, before === undefined ? 'floating.registration.registered' : 'floating.registration.changed', {
+    state: stored.state,
+  })
+  return stored
+}
+
+/** What the branch has vouched for in a letter of membership. */
+const letterSays = ({ reason, place, outOn, expectedBackOn }: Stored) => JSON.stringify([reason, place, outOn, expectedBackOn])
+
+/** Somebody is away once. @throws DomainError ALREADY_OUT saying since when and where */
+async function refuseSecond(ctx: Context, { county, memberId, name }: Known): Promise<void> {
+  const [open] = await select(ctx, sql`r.county = ${county} and r.member_id = ${memberId} and not ${isOver}`)
+  if (open === undefined) return
+  const zh = `${name}${open.outOn}已登记外出，还没有办结；地点变了请办“变更地点”，不用再登记。`
+  const en = `${name} has been registered out since ${open.outOn}; if the place has changed, take the step “move” instead.`
+  throw new DomainError('ALREADY_OUT', { sentence: { zh, en }, fields: [{ path: 'body.memberId', message: `${zh} / ${en}` }] })
+}
+
+/** The name of the contact person. @throws DomainError INVALID when it is nobody of the home branch, or the member */
+async function contactOf(ctx: Context, member: Known, contactId: string | null): Promise<string> {
+  if (contactId === null) return ''
+  const home = await findNode(ctx, member.organisationId)
+  const found = home === undefined ? undefined : (await rosterOf(ctx, home)).find(({ memberId }) => memberId === contactId)
+  if (found !== undefined && contactId !== member.memberId) return found.name
+  throw wrong('INVALID', 'body.contactId', '联系人应是家乡支部的另一名党员，请从名单中选择。', 'Choose another member of the home branch.')
+}

@@ -1,0 +1,225 @@
+/** A registration as it is stored, and as the contract shows it. */
+import type { z } from 'zod'
+import type { Clock, Destination, FloatEntry, Pass, Registration, RegistrationRow } from '#contract/party-life/floating'
+import { areaNames } from '#modules/directory/areas'
+import { namesOf } from '#modules/directory/organisations'
+import { type Context, DomainError, type RawBuilder, sql, inTurn } from '#platform'
+import { addDays, dayOf, departureAdvice, floatClocks, type FloatFacts, groupDeparture, stillToTry } from '#rules'
+
+export type Row = z.output<typeof RegistrationRow>
+export type Whole = z.output<typeof Registration>
+export type Entry = z.output<typeof FloatEntry>
+export type PassView = z.output<typeof Pass>
+
+type Place = z.output<typeof Destination>
+
+export interface Stored extends FloatFacts, Place {
+  id: string
+  memberId: string
+  name: string
+  phoneMasked: string
+  homeId: string
+  path: string
+  reason: Row['reason']
+  contactId: string | null
+  contactName: string
+  note: string
+  hostCounty: string | null
+  hostId: string | null
+  hostPath: string | null
+  branchId: string | null
+  branchPath: string | null
+  groupId: string | null
+  guestPostId: string | null
+  /** When each clock ends, by rule, as last kept. */
+  clocks: Record<string, string>
+  contentHash: Buffer
+  hands: string[]
+  /** Last day of the absence; null while it lasts. */
+  endedOn: string | null
+  /** When the first pass or letter for it was issued. */
+  passFrom: string | null
+  version: number
+  passState: Row['passState']
+}
+
+const columns = sql`r.*, r.organisation_id as home_id, (
+    select min(e.on_day) from floating.entry e where e.county = r.county and e.registration_id = r.id and e.action in ('RETURN', 'CLOSE')
+  ) as ended_on, (
+    select min(day) from (
+      select issued_on as day from floating.pass p where p.county = r.county and p.registration_id = r.id
+      union all select on_day from floating.entry e where e.county = r.county and e.registration_id = r.id and e.action = 'CERTIFY') given
+  ) as pass_from, (
+    select case when p.state in ('ACTIVE', 'SUSPENDED') and p.valid_until < platform.today() then 'EXPIRED' else p.state end from floating.pass p
+    where p.county = r.county and p.registration_id = r.id order by p.made_at desc limit 1) as pass_state`
+
+/** Does the day lie in the absence, and after the pass or letter for it was issued? */
+export const isWithin = ({ outOn, endedOn, passFrom }: Stored, on: string): boolean =>
+  on >= outOn && (endedOn === null || on <= endedOn) && passFrom !== null && on >= passFrom
+
+/** SQL: has the absence ended? Over rows `r` of floating.registration. */
+export const isOver = sql<boolean>`r.state in ('RETURNED', 'CLOSED')`
+
+/**
+ * Registrations that fit, optionally locked for a step. They are locked by a statement of its own: whoever waits for it then reads the pass that the other has
+ * issued meanwhile.
+ */
+export async function select(
+  ctx: Context,
+  condition: RawBuilder<unknown>,
+  tail: RawBuilder<unknown> = sql``,
+  lock = false,
+): Promise<Stored[]> {
+  if (lock) await ctx.query(sql`select from floating.registration r where ${condition} ${tail} for update`)
+  return ctx.query(sql<Stored>`select ${columns} from floating.registration r where ${condition} ${tail}`)
+}
+
+/**
+ * An id stands for one registration or copy in the whole province. The lock keeps two counties from using it at the same moment; the look-up begins after it is held.
+ * @throws DomainError ID_TAKEN
+ */
+export async function refuseTaken(ctx: Context, county: string, id: string): Promise<void> {
+  const [, { taken }] = await Promise.all([
+    inTurn(ctx, `floating ${id}`),
+    ctx.get(sql<{ taken: boolean }>`select floating.taken(${id}, ${county}) as taken`),
+  ])
+  if (taken) throw new DomainError('ID_TAKEN')
+}
+
+/** The event and the audit row of something done to a registration; both stand at the home branch, whoever did it. */
+export function happened(
+  ctx: Context,
+  { county, homeId, path, id, memberId }: Pick<Stored, 'county' | 'homeId' | 'path' | 'id' | 'memberId'>,
+  type: string,
+  data: Record<string, unknown> = {},
+): void {
+  ctx.happened(type, { id: homeId, county, path }, id, { person: memberId, data: { memberId, ...data } })
+}
+
+/** The clocks that run for it today. */
+export const clocksOf = (stored: Stored, today: string): z.output<typeof Clock>[] =>
+  floatClocks(stored, today).map(({ ruleId, dueOn, late, sentence }) => ({ ruleId, dueOn, late, sentence }))
+
+/** Keeps when the clocks end, so that lists can ask for what has run out. @returns the registration as it stands now */
+export async function keepClocks(ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>): Promise<Stored> {
+  const [stored] = await select(ctx, sql`r.county = ${county} and r.id = ${id}`)
+  if (stored === undefined) throw new DomainError('NOT_FOUND')
+  const today = dayOf(ctx.now)
+  const clocks = Object.fromEntries(clocksOf(stored, today).map(({ ruleId, dueOn }) => [ruleId, dueOn]))
+  await ctx.query(sql`
+    update floating.registration set clocks = ${JSON.stringify(clocks)}::jsonb, clocked_on = ${today} where county = ${county} and id = ${id}`)
+  return { ...stored, clocks }
+}
+
+/** Rows of a list, with the names of organisations and areas. */
+export async function presentRows(ctx: Context, rows: readonly Stored[]): Promise<Row[]> {
+  const today = dayOf(ctx.now)
+  const ids = rows.flatMap(({ homeId, hostId, branchId }) => [homeId, hostId, branchId]).filter((id) => id !== null)
+  const [names, areas] = await Promise.all([
+    namesOf(ctx, [...new Set(ids)]),
+    areaNames(ctx, [...new Set(rows.map(({ areaCode }) => areaCode))]),
+  ])
+  const name = (id: string | null) => (id === null ? '' : (names.get(id) ?? ''))
+  return rows.map((row) => ({
+    id: row.id,
+    county: row.county,
+    memberId: row.memberId,
+    name: row.name,
+    homeId: row.homeId,
+    homeName: name(row.homeId),
+    reason: row.reason,
+    destination: { areaCode: row.areaCode, place: row.place, unit: row.unit, fixed: row.fixed },
+    destinationName: [areas.get(row.areaCode) ?? '', row.place].filter((part) => part !== '').join(' '),
+    outOn: row.outOn,
+    expectedBackOn: row.expectedBackOn,
+    state: row.state,
+    hostId: row.hostId,
+    hostName: name(row.hostId),
+    branchId: row.branchId,
+    branchName: name(row.branchId),
+    passState: row.passState,
+    clock: clocksOf(row, today)[0] ?? null,
+  }))
+}
+
+/** The letter that the branch of the member wrote last for this absence, with its number. */
+export const findLetter = (
+  ctx: Context,
+  { county, id, homeId }: Stored,
+): Promise<{ number: string; on: string; code: string | null } | undefined> =>
+  ctx.find(sql<{ number: string; on: string; code: string | null }>`
+    select note as number, on_day as on, letter_code as code from floating.entry where county = ${county} and registration_id = ${id}
+      and action = 'CERTIFY' and letter_of = ${homeId} order by at desc limit 1`)
+
+/** What was written for another absence than the one registered now is good no more; the branch is asked for a new one. */
+export const endLetters = (ctx: Context, { county, id }: Stored): Promise<unknown> =>
+  ctx.query(sql`update floating.entry set letter_of = null where county = ${county} and registration_id = ${id} and letter_of is not null`)
+
+/** One registration with everything the three sides see of it. @param allowed what the caller may do with it */
+export async function present(ctx: Context, stored: Stored, allowed: Pick<Whole, 'may' | 'ownHand'>): Promise<Whole> {
+  const { county, id } = stored
+  const today = dayOf(ctx.now)
+  const [[row], entries, [pass], together, letter] = await Promise.all([
+    presentRows(ctx, [stored]),
+    ctx.query(sql<Entry>`
+      select e.id, e.action, e.on_day as on, e.at, e.side, e.by_name, e.how, e.note from floating.entry e
+      where e.county = ${county} and e.registration_id = ${id} order by e.on_day desc, e.at desc, e.id`),
+    ctx.query(sql<Omit<PassView, 'issuerName' | 'coSignedByName'> & { coSignedId: string | null }>`
+      select p.id, p.number, case when p.state in ('ACTIVE', 'SUSPENDED') and p.valid_until < platform.today() then 'EXPIRED' else p.state end as state,
+        p.issued_on, p.valid_until, p.issuer_id, p.co_signed_id,
+        p.co_signed_on, p.reason from floating.pass p where p.county = ${county} and p.registration_id = ${id}
+      order by p.made_at desc limit 1`),
+    leftTogether(ctx, stored),
+    findLetter(ctx, stored),
+  ])
+  if (row === undefined) throw new DomainError('NOT_FOUND')
+  const names = await namesOf(
+    ctx,
+    [pass?.issuerId, pass?.coSignedId].filter((each): each is string => typeof each === 'string'),
+  )
+  const { coSignedId = null, ...view } = pass ?? {}
+  const group = groupDeparture(together, { on: today, at: stored.county })
+  const tried = entries.filter(({ action }) => action === 'CONTACT').map(({ how }) => how)
+  const clocks = clocksOf(stored, today)
+  return {
+    ...row,
+    contactId: stored.contactId,
+    contactName: stored.contactName,
+    note: stored.note,
+    groupId: stored.groupId,
+    reportedOn: stored.reportedOn,
+    phoneMasked: stored.phoneMasked,
+    pass:
+      pass === undefined
+        ? null
+        : { ...(view as typeof pass), issuerName: names.get(pass.issuerId) ?? '', coSignedByName: names.get(coSignedId ?? '') ?? '' },
+    clocks,
+    entries,
+    hasLetter: letter !== undefined,
+    ...allowed,
+    advice: [departureAdvice(stored, stored.county), ...(group === undefined ? [] : [group])].map(({ ruleId, sentence }) => ({
+      ruleId,
+      sentence,
+    })),
+    toTry:
+      stored.state === 'LOST_CONTACT' || clocks.some(({ ruleId, late }) => late && (ruleId === 'FLOW-RADAR' || ruleId === 'FLOW-CONTACT'))
+        ? stillToTry(tried).map(({ kind, zh, en }) => ({ kind, sentence: { zh, en } }))
+        : [],
+    version: stored.version,
+  }
+}
+
+/** Days around a departure within which others who went to the same place went along. */
+const daysTogether = 31
+
+/** How many of the home branch went to the same place at about the same time, this one included. */
+async function leftTogether(ctx: Context, { county, homeId, areaCode, outOn }: Stored): Promise<number> {
+  const { n } = await ctx.get(sql<{ n: number }>`
+    select count(*)::int as n from floating.registration r where r.county = ${county} and r.organisation_id = ${homeId} and r.area_code = ${areaCode}
+      and not ${isOver} and r.out_on between ${addDays(outOn, -daysTogether)} and ${addDays(outOn, daysTogether)}`)
+  return n
+}
+
+/** What a registration says of the branch and the host while there is none. */
+export const withoutBranch = { branchId: null, branchPath: null, groupId: null, guestPostId: null }
+export const withoutHost = { hostCounty: null, hostId: null, hostPath: null, reportedOn: null, ...withoutBranch }

@@ -1,0 +1,291 @@
+/** Steps of a registration. Who takes which, where it leads and what it asks stands in the rules; here is what each changes beside the state. */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/floating'
+import { findNode } from '#modules/directory/organisations'
+import {
+  cannot,
+  type Context,
+  DomainError,
+  hashOf,
+  insert,
+  mustBeAt,
+  type Node,
+  Scope,
+  sentAgain,
+  type Services,
+  sql,
+  update,
+  wrong,
+} from '#platform'
+import {
+  addMonths,
+  citationOf,
+  count,
+  dayOf,
+  departureAdvice,
+  type FloatAction,
+  type FloatField,
+  type FloatMove,
+  type FloatSide,
+  floatStateWords,
+  floatStep,
+  floatSteps,
+  stillToTry,
+  waysToLook,
+} from '#rules'
+import { tellStep } from './notifications.ts'
+import { isShort } from './parties.ts'
+import { coSign, issue, numberOf, settlePass } from './passes.ts'
+import { endLetters, happened, keepClocks, type Stored, withoutHost } from './rows.ts'
+import { welcomeGuests } from './guestAccess.ts'
+
+/** What a step carries; the host where a member reports in is named by themselves only. */
+export type StepInput = z.output<typeof contract.StepInput> & { hostId?: string | null }
+/** Columns of a registration that change, by their names. */
+type Changes = Readonly<Record<string, unknown>>
+
+/** Is this the same step again? @throws DomainError ID_TAKEN when the id is another step's */
+export async function isTaken(ctx: Context, county: string, stepId: string, hash: Buffer): Promise<boolean> {
+  const known = await ctx.find(sql<{ contentHash: Buffer }>`
+    select content_hash from floating.entry where county = ${county} and id = ${stepId}`)
+  return sentAgain(known, {}, { contentHash: hash }) !== undefined
+}
+
+/** A line of the history. Without `id` and `hash` nobody sent it: it followed from something else. */
+interface Entry {
+  id?: string
+  action: FloatAction
+  on: string
+  side: FloatSide
+  how?: string | null
+  note?: string
+  /** Of which branch it is, and by what a host finds it. */
+  letter?: { of: string; code: string } | undefined
+  hash?: Buffer
+}
+
+/**
+ * Writes a step into the history and brings the registration and its clocks to where it leads. Every step comes through here, whoever took it.
+ * @param changes none where a definer function has written them
+ * @returns the registration as it stands now
+ */
+export async function recordStep(
+  ctx: Context,
+  { county, id }: Pick<Stored, 'county' | 'id'>,
+  { id: entryId = randomUUID(), action, on, side, how, note = '', letter, hash = Buffer.alloc(0) }: Entry,
+  changes?: Changes,
+): Promise<Stored> {
+  const step = { registrationId: id, action, onDay: on, side, how: how ?? undefined, note, letterOf: letter?.of, letterCode: letter?.code }
+  const byName = ctx.caller.account?.name ?? ''
+  await ctx.query(insert('floating.entry', { county, id: entryId, ...step, byName, contentHash: hash }))
+  if (changes !== undefined) await ctx.query(update('floating.registration', { county, id }, changes))
+  return keepClocks(ctx, { county, id })
+}
+
+/** Tells the other modules and the people whom a step concerns. @param where the host that has them from now on, or had them until then */
+export async function announce(
+  ctx: Context,
+  stored: Stored,
+  { id, action, note }: { id: string; action: FloatAction; note: string },
+  { hostId, branches = [] }: { hostId: string | null; branches?: (string | null)[] },
+): Promise<void> {
+  happened(ctx, stored, 'floating.registration.stepped', { action, branches: branches.filter((each) => each !== null) })
+  await tellStep(ctx, stored, { stepId: id, action, note, hostId })
+}
+
+const absence = { record: { zh: '这次外出', en: 'this absence' }, states: floatStateWords }
+
+/** Where the step leads, taken on one of these sides. @throws DomainError WRONG_STATE saying why it cannot be taken */
+export function moveOf(standing: Parameters<typeof floatStep>[0], action: FloatAction, sides: readonly FloatSide[]): FloatMove {
+  const move = floatStep(standing, action, sides)
+  if (move !== undefined) return move
+  const { by, needs, ...step } = floatSteps[action]
+  if (!sides.some((side) => by.includes(side))) {
+    throw cannot('WRONG_STATE', `${step.zh}不由您这一方办理。`, `Another side takes the step “${step.en}”.`)
+  }
+  mustBeAt(absence, step, standing.state)
+  throw new DomainError('WRONG_STATE', needs && { sentence: { zh: needs.zh, en: needs.en } })
+}
+
+/** Days that cannot be. @throws DomainError DATES_DISAGREE */
+export function checkDay(ctx: Context, on: string, notBefore: string): void {
+  if (on > dayOf(ctx.now)) throw wrong('DATES_DISAGREE', 'body.on', '日期不能在将来。', 'The day lies in the future.')
+  if (on < notBefore) throw wrong('DATES_DISAGREE', 'body.on', `日期不能早于${notBefore}。`, `The day is before ${notBefore}.`)
+}
+
+/** What the step asks and nobody answered. @throws DomainError INVALID, EVIDENCE_NEEDED */
+function checkAnswers(input: StepInput): void {
+  for (const [field, said] of Object.entries(floatSteps[input.action].asks ?? {})) {
+    const answer = input[field as FloatField]
+    if (said === true || (answer !== null && answer !== '')) continue
+    throw wrong(field === 'note' ? 'EVIDENCE_NEEDED' : 'INVALID', `body.${field}`, said.zh, said.en)
+  }
+}
+
+interface Taken {
+  ctx: Context
+  services: Services
+  stored: Stored
+  /** Where it is taken; the member's own, at home. */
+  node: Node
+  id: string
+  input: StepInput
+}
+
+/** What a step changes or writes down beside the state, once it is known that it may be taken. */
+interface Effect {
+  changes?: Changes
+  note?: string
+  letter?: Entry['letter']
+  /** The host, or its branch, in which they take part from now on. */
+  place?: Node
+}
+
+const latest = (one: string | null, other: string) => (one !== null && one > other ? one : other)
+const inTouch = ({ stored: { lastContactOn }, input: { on } }: Taken) => ({ lastContactOn: latest(lastContactOn, on) })
+
+const effects: Partial<Record<FloatAction, (taken: Taken) => Effect | Promise<Effect>>> = {
+  ISSUE: async ({ ctx, services, stored, node, id, input: { on } }) => ({
+    note: node.name,
+    changes: { issuedOn: on, validUntil: await issue(ctx, services.secrets, node, stored, id, on) },
+  }),
+  async REPORT_IN({ ctx, stored, input: { on, hostId = null } }) {
+    const host = await hostFor(ctx, hostId)
+    await coSign(ctx, stored, host, on)
+    return { note: host.name, place: host, changes: { hostCounty: host.county, hostId: host.id, hostPath: host.path, reportedOn: on } }
+  },
+  CERTIFY: async ({ ctx, stored, input: { on } }) => ({
+    note: await letterNumber(ctx, stored, on),
+    letter: { of: stored.homeId, code: `Z${numberOf(stored.county)}` },
+  }),
+  async ASSIGN({ ctx, stored, node, input }) {
+    const branch = await branchFor(ctx, node, stored, input)
+    return { place: branch, changes: { branchId: branch.id, branchPath: branch.path, groupId: input.groupId, guestPostId: null } }
+  },
+  CONTACT: (taken) => ({ changes: inTouch(taken) }),
+  REPORT_BACK: (taken) => ({ changes: { lastReportOn: latest(taken.stored.lastReportOn, taken.input.on), ...inTouch(taken) } }),
+  MOVE: ({ input: { on } }) => ({ changes: { movedOn: on, contentHash: Buffer.alloc(0) } }),
+  FIND: (taken) => ({ changes: { lostSince: null, movedOn: taken.input.on, ...inTouch(taken) } }),
+  async LOSE({ ctx, stored, input: { on } }) {
+    await mayBeLost(ctx, stored)
+    // Found again, they may be anywhere.
+    await endLetters(ctx, stored)
+    return { changes: { lostSince: on } }
+  },
+  CLOSE({ stored, input: { on } }) {
+    if (stored.state === 'LOST_CONTACT') mayBeClosed(stored, on)
+    return {}
+  },
+}
+
+/**
+ * Takes a step on one of these sides; the same one twice is taken once.
+ * @throws DomainError WRONG_STATE, ID_TAKEN, DATES_DISAGREE, and by the step INVALID, EVIDENCE_NEEDED, KIND_NOT_APPLICABLE, ISSUER_KEY_NEEDED
+ */
+export async function takeStep(taken: Taken, sides: readonly FloatSide[]): Promise<void> {
+  const { ctx, services, stored, id, input } = taken
+  const { county, outOn } = stored
+  const { action, on, how, destination } = input
+  const { before, leavesHost = false, asks } = floatSteps[action]
+  const hash = hashOf([stored.id, input])
+  if (await isTaken(ctx, county, id, hash)) return
+  const move = moveOf(stored, action, sides)
+  const today = dayOf(ctx.now)
+  checkDay(ctx, on, before === 'ALWAYS' ? '1990-01-01' : before === 'FROM_TODAY' && today < outOn ? today : outOn)
+  checkAnswers(input)
+  const { changes, note = input.note, letter, place } = (await effects[action]?.(taken)) ?? {}
+  const written = { ...changes, ...(asks?.destination !== undefined && destination) }
+  const isPlacedAnew = leavesHost || place !== undefined
+  if (isPlacedAnew) await endGuestPost(ctx, services, stored)
+  const entry = { id, action, on, side: move.side, how, note, letter, hash }
+  if (leavesHost && move.side === 'HOST') {
+    // The host does not see the member afterwards, so what else changes is written before.
+    await recordStep(ctx, stored, entry, written)
+    await ctx.get(sql`select floating.let_go(${county}, ${stored.id}, ${on})`)
+  } else {
+    await recordStep(ctx, stored, entry, { ...written, ...(leavesHost && withoutHost), state: move.state })
+  }
+  if (place !== undefined) await welcomeGuests(ctx, services, [stored.memberId])
+  await settlePass(ctx, stored, move, note)
+  const hostId = place?.id ?? stored.branchId ?? stored.hostId
+  // Branches that have somebody more, or less, at their gatherings.
+  await announce(ctx, stored, { id, action, note }, { hostId, branches: isPlacedAnew ? [stored.branchId, place?.id ?? null] : [] })
+}
+
+/** Letters of a branch are numbered through the year. @throws DomainError WRONG_STATE when it takes a pass */
+async function letterNumber(ctx: Context, stored: Stored, on: string): Promise<string> {
+  if (!isShort(stored)) throw new DomainError('WRONG_STATE', { sentence: departureAdvice(stored, stored.county).sentence })
+  const year = Number(on.slice(0, 4))
+  const { last } = await ctx.get(sql<{ last: number }>`
+    insert into floating.letter_count as c (county, organisation_id, year, last) values (${stored.county}, ${stored.homeId}, ${year}, 1)
+    on conflict (county, organisation_id, year) do update set last = c.last + 1 returning last`)
+  return `〔${year}〕第${last}号`
+}
+
+/** Contact is declared lost only after somebody has been looked for in several ways. Source: FLOW-LOOK. @throws DomainError EVIDENCE_NEEDED */
+async function mayBeLost(ctx: Context, { county, id }: Stored): Promise<void> {
+  const rows = await ctx.query(sql<{ how: string }>`
+    select distinct how from floating.entry where county = ${county} and registration_id = ${id} and action = 'CONTACT' and how <> 'TALK'`)
+  const least = waysToLook({ on: dayOf(ctx.now), at: county })
+  const left = stillToTry(rows.map(({ how }) => how))
+  if (rows.length >= least) return
+  throw wrong(
+    'EVIDENCE_NEEDED',
+    'body.note',
+    `认定失联前至少用${least}种方式查找过，并写明经过；还可以：${left.map(({ zh }) => zh).join('；')}。`,
+    `Look in at least ${least} ways first, and say how; still to try: ${left.map(({ en }) => en).join('; ')}.`,
+  )
+}
+
+/** Nobody is given up before the months of the rule have passed. Source: MEM-LOST-SUSPEND. @throws DomainError WRONG_STATE */
+function mayBeClosed({ county, lostSince }: Stored, on: string): void {
+  const due = addMonths(lostSince ?? on, count('MEM-LOST-SUSPEND', 'months', { on: lostSince ?? on, at: county }))
+  if (on >= due) return
+  throw cannot(
+    'WRONG_STATE',
+    `自${lostSince ?? on}失去联系，${due}以前请继续查找，不能办结。依据：${citationOf('MEM-LOST-SUSPEND')}`,
+    `Out of contact since ${lostSince ?? on}; go on looking until ${due}. ${citationOf('MEM-LOST-SUSPEND')}`,
+  )
+}
+
+const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
+
+/** A host that takes reports. @throws DomainError KIND_NOT_APPLICABLE */
+async function hostFor(ctx: Context, hostId: string | null): Promise<Node> {
+  const host = hostId === null ? undefined : await findNode(ctx, hostId)
+  const point = await ctx.find(sql<{ takesIn: boolean }>`
+    select takes_in from floating.host_place where county = ${host?.county ?? ''} and organisation_id = ${hostId}`)
+  if (host !== undefined && point?.takesIn === true) return host
+  throw wrong(
+    'KIND_NOT_APPLICABLE',
+    'body.hostId',
+    '这里不受理流动党员报到，请在“找组织”里另选一个。',
+    'Choose another host; this one takes no reports.',
+  )
+}
+
+/** The branch and group of the host. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+async function branchFor(ctx: Context, node: Node, { hostPath }: Stored, { branchId, groupId }: StepInput): Promise<Node> {
+  const branch = branchId === null ? node : await findNode(ctx, branchId)
+  if (branch === undefined || hostPath === null || !new Scope(hostPath).contains(branch.path)) {
+    throw wrong('INVALID', 'body.branchId', '请选择本组织或下级的一个支部。', 'Choose a branch of this organisation or below it.')
+  }
+  if (!branchKinds.includes(branch.kind)) {
+    throw wrong('KIND_NOT_APPLICABLE', 'body.branchId', '流动党员编入支部或流动党员党组织，请选择一个支部。', 'Choose a branch.')
+  }
+  const group = groupId === null ? undefined : await findNode(ctx, groupId)
+  if (groupId !== null && (group?.kind !== 'GROUP' || group.parentId !== branch.id)) {
+    throw wrong('INVALID', 'body.groupId', '这不是该支部的党小组。', 'This is not a group of that branch.')
+  }
+  return branch
+}
+
+/** The post of a guest ends with the place at the branch. */
+async function endGuestPost(ctx: Context, { forget }: Services, { guestPostId }: Stored): Promise<void> {
+  if (guestPostId === null) return
+  await ctx.query(
+    sql`update platform.post set until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1) where id = ${guestPostId}`,
+  )
+  ctx.after(forget)
+}

@@ -1,0 +1,21 @@
+import { floatReasons, floatSides, passStates } from '#contract/party-life/floating'
+import { disputeOutcomes, participationStates } from '#contract/party-life/participations'
+import { copyKinds } from '#contract/party-life/passes'
+import type { Placement } from '#platform'
+import { floatActions, floatStates } from '#rules'
+
+const keptBy = (table: string) => ({ table, placement: 'distributed', by: 'county' }) as const
+
+export const tables: Placement[] = [
+  { ...keptBy('floating.registration'), values: { reason: floatReasons, state: floatStates } },
+  { ...keptBy('floating.entry'), values: { action: floatActions, side: floatSides } },
+  { ...keptBy('floating.letter_count'), open: 'no persons' },
+  { ...keptBy('floating.issuer_key'), open: 'no persons', sealed: [{ column: 'private_sealed' }] },
+  { ...keptBy('floating.pass'), values: { state: passStates } },
+  { ...keptBy('floating.copy'), values: { kind: copyKinds }, open: 'a masked name in a signed text; found by whoever has read its code' },
+  { ...keptBy('floating.participation'), values: { attendance: participationStates, outcome: disputeOutcomes } },
+  keptBy('floating.door_check'),
+  keptBy('floating.opinion'),
+  { ...keptBy('floating.host_place'), open: 'the office contact of a host, not of a person' },
+  { ...keptBy('floating.open_gathering'), open: 'no persons' },
+]

@@ -1,0 +1,144 @@
+/**
+ * One ledger of whom we trust: a withdrawal only moves earlier and nothing put again undoes it, whatever kind of key it is; what was signed or is dated
+ * outside the time of its signer, of the absence or of the pass is not taken in, and says why.
+ *
+ * Seen to fail as it was: a key withdrawn twice moved its date later and revived the passes signed in between; a partner could not be withdrawn at all;
+ * a participation of the year 2099 was accepted, and one from before the absence.
+ */
+import { randomUUID } from 'node:crypto'
+import { calculateJwkThumbprint, CompactSign } from 'jose'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { takeStep } from '#contract/party-life/floating'
+import { getPassTrust, importExchange, listTrustedKeys, putPartner, withdrawKey } from '#contract/party-life/passes'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { openTrust, verify } from '#pass'
+import { agreed } from '../../../test/approvals.ts'
+import { ago, bound, issued, openStory, registered, shown, type Story, today, trustOf } from '../../../test/floating.ts'
+
+let place: OpenTestHouse
+let story: Story
+let province: Person
+let colleague: Person
+let organisationId: string
+
+const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  story = await openStory(place)
+  province = await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
+  colleague = await place.signIn('ORG_DEPARTMENT', '省委')
+  organisationId = place.node('省委').id
+})
+afterAll(() => place.close())
+
+interface Partner {
+  kid: string
+  privateKey: CryptoKey
+  put: (name: string, since: string) => Promise<unknown>
+}
+
+async function partner(): Promise<Partner> {
+  const pair = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
+  const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
+  const key = { kty: 'EC', crv: 'P-256', x, y } as const
+  const kid = await calculateJwkThumbprint(key)
+  const put = (name: string, since: string) =>
+    agreed(colleague, () => province.call(putPartner, { params: { organisationId, kid }, body: { name, areaCode: '44', key, since } }))
+  return { kid, privateKey: pair.privateKey, put }
+}
+
+const fileOf = async ({ kid, privateKey }: Partner, copyId: string, days: readonly string[], madeOn = today): Promise<string> => {
+  const items = days.map((on) => ({
+    id: randomUUID(),
+    copyId,
+    on,
+    title: '主题党日',
+    kinds: ['THEME_DAY'],
+    attendance: 'PRESENT',
+    recordedBy: '何某',
+  }))
+  const content = { fileId: randomUUID(), madeOn, host: '长安镇党群服务中心', items }
+  return new CompactSign(new TextEncoder().encode(JSON.stringify(content)))
+    .setProtectedHeader({ alg: 'ES256', kid, typ: 'yigongli-participations+jws' })
+    .sign(privateKey)
+}
+const importing = (file: string) => ({ params: { organisationId: story.home }, body: { file } })
+
+test('a key that was withdrawn is never withdrawn later, and its passes stay refused', async () => {
+  const at = { organisationId: place.node('甲镇党委').id }
+  const phone = await (async () => {
+    await issued(place, story, await registered(story, story.memberId))
+    return bound(story.member)
+  })()
+  const outcome = async () => (await verify(await shown(phone), await trustOf(place), new Date())).outcome
+  expect(await outcome()).toBe('VALID')
+  const { items } = await story.department.call(listTrustedKeys, { params: at })
+  const kid = items[0]?.kid ?? ''
+  await story.department.call(withdrawKey, { params: at, body: { kid, since: '2020-01-01T00:00:00+08:00', reason: '私钥外泄' } })
+  expect(await outcome()).toBe('ISSUER_WITHDRAWN')
+  const later = { params: at, body: { kid, since: new Date(Date.now() + 30_000).toISOString(), reason: '再停用一次' } }
+  expect(await story.department.refusal(withdrawKey, later)).toMatchObject({ fields: [{ path: 'body.since' }] })
+  expect(await outcome()).toBe('ISSUER_WITHDRAWN')
+})
+
+test('a partner is withdrawn, and registering it again does not bring it back', async () => {
+  const other = await partner()
+  await other.put('广东省', ago(400))
+  const roots = async () => {
+    const { body } = await place.stranger.ask(getPassTrust, {})
+    return (await openTrust(body as Uint8Array)).roots.map(({ name }) => name)
+  }
+  expect(await roots()).toContain('广东省')
+  const body = { purpose: 'PARTNER' as const, kid: other.kid, since: `${ago(100)}T00:00:00+08:00`, reason: '互认终止' }
+  const { items } = await province.call(withdrawKey, { params: { organisationId }, body })
+  expect(items.find(({ kid }) => kid === other.kid)).toMatchObject({ purpose: 'PARTNER', reason: '互认终止', withdrawnByName: '王海燕' })
+  await other.put('广东', today)
+  expect(await roots()).not.toContain('广东')
+  const { items: after } = await province.call(listTrustedKeys, { params: { organisationId } })
+  expect(after.find(({ kid }) => kid === other.kid)).toMatchObject({ name: '广东', validFrom: ago(400), reason: '互认终止' })
+  const refused = await story.secretary.refusal(importExchange, importing(await fileOf(other, randomUUID(), [today])))
+  expect(refused).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
+  expect(refused.detail).toContain(ago(100))
+  // Nobody below the province has a say in it.
+  expect(await story.department.refusal(withdrawKey, { params: { organisationId: place.node('甲县委').id }, body })).toMatchObject({
+    status: 404,
+  })
+})
+
+test('the root that signs now is not withdrawn before another does', async () => {
+  const { items } = await province.call(listTrustedKeys, { params: { organisationId } })
+  const root = items.find(({ purpose }) => purpose === 'ROOT')
+  expect(root).toMatchObject({ name: '云南省', withdrawnAt: null })
+  const body = { purpose: 'ROOT' as const, kid: root?.kid ?? '', since: new Date().toISOString(), reason: '轮换' }
+  expect(await province.refusal(withdrawKey, { params: { organisationId }, body })).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('what is dated outside the absence, the pass, the partnership or the file is left out, each with its reason', async () => {
+  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
+  const member = await place.signIn('MEMBER', '甲村党支部', { memberId })
+  const registrationId = await registered(story, memberId)
+  // Withdrawn above: the committee signs with a new key.
+  await openStory(place)
+  await issued(place, story, registrationId)
+  const { copyId } = await bound(member)
+  const other = await partner()
+  await other.put('贵州省', ago(35))
+  const days = [today, '2099-01-01', ago(60), ago(33), ago(36)]
+  const { added, left } = await story.secretary.call(importExchange, importing(await fileOf(other, copyId, days)))
+  expect(added).toBe(1)
+  expect(Object.fromEntries(left.map(({ why, n }) => [why.zh, n]))).toEqual({
+    活动日期晚于文件日期: 1,
+    那时还没有与该省互认: 2,
+    早于发证日期: 1,
+  })
+  await story.secretary.call(takeStep, {
+    params: { organisationId: story.home, registrationId, stepId: randomUUID() },
+    body: { action: 'RETURN', on: ago(1), note: '查验' },
+  })
+  expect((await story.secretary.call(importExchange, importing(await fileOf(other, copyId, [today])))).left).toMatchObject([
+    { why: { zh: '不在外出期间' }, n: 1 },
+  ])
+  const ahead = await story.secretary.refusal(importExchange, importing(await fileOf(other, copyId, [today], '2099-01-01')))
+  expect(ahead).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
+})

@@ -1,0 +1,151 @@
+/**
+ * What a verifier keeps: the province's root keys, its list of issuers, and a status list for each county, each with its own age. Made from
+ * the records and signed anew when something changed or the last one is half a minute old.
+ */
+import { namesOf } from '#modules/directory/organisations'
+import { kidOf, openTrust, packTrust, type RootKey, signIssuers, type Signer, signStatuses, signStatusesTwin, type Trust } from '#pass'
+import { type Context, DomainError, type Pair, type Secrets, sql, standingAt, trustedKeys, trustKey } from '#platform'
+import { getProvince } from '#modules/directory/provisions'
+import { count, everywhere } from '#rules'
+
+/** Places in one status list: small ones are packed and checked quickly, and a county rarely needs a second. */
+export const listPlaces = 32_768
+
+const keptMilliseconds = 30_000
+const dayMilliseconds = 86_400_000
+
+let kept: { bytes: Uint8Array; trust: Promise<Trust>; at: number; root: string } | undefined
+/** Counts the changes: what was read before one is not kept after it. */
+let age = 0
+
+/** Something in it has changed: whoever asks next gets it. */
+export function trustChanged(): void {
+  age += 1
+  kept = undefined
+}
+
+/** What a key is trusted for, by its name in the contract; as the ledger names it. */
+export const purposes = { ISSUER: 'floating.issuer', ROOT: 'floating.root', PARTNER: 'floating.partner' } as const
+
+export const uriOf = (county: string, list: number): string => `ygl:${county}:${list}`
+
+const signerFor = async ({ publicKey, privateKey }: Pair): Promise<Signer> => ({
+  kid: await kidOf(publicKey),
+  privateKey: await crypto.subtle.importKey(
+    'jwk',
+    privateKey.export({ format: 'jwk' }) as JsonWebKey,
+    { name: 'ECDSA', namedCurve: 'P-256' },
+    false,
+    ['sign'],
+  ),
+})
+
+/** The bundle as it is served (docs/pass). */
+export const trustBytes = async (ctx: Context, by: { secrets: Secrets }): Promise<Uint8Array> => (await bundle(ctx, by)).bytes
+
+/** The same, opened: checked once, however many passes are then shown. */
+export const trustNow = async (ctx: Context, by: { secrets: Secrets }): Promise<Trust> => (await bundle(ctx, by)).trust
+
+async function bundle(ctx: Context, { secrets }: { secrets: Secrets }): Promise<NonNullable<typeof kept>> {
+  const [newest] = secrets.certifiers
+  if (newest === undefined) throw new Error('no pair to certify with')
+  const { kid } = newest.publicKey
+  if (kept?.root === kid && Math.abs(ctx.now.getTime() - kept.at) < keptMilliseconds) return kept
+  const begun = age
+  const root = await signerFor(newest)
+  const times = {
+    issuedAt: ctx.now,
+    expiresAt: new Date(ctx.now.getTime() + count('FLOW-PASS-LIST', 'days', everywhere) * dayMilliseconds),
+  }
+  const province = await getProvince(ctx)
+  const [issuers, statuses, roots] = await Promise.all([issuersOf(ctx), statusesOf(ctx), rootsOf(ctx, secrets.certifiers, province)])
+  const bytes = packTrust({
+    roots,
+    issuers: [await signIssuers({ uri: `ygl:${province.code}:issuers`, ...times, issuers }, root)],
+    statuses: await Promise.all(statuses.map(({ uri, statuses: of }) => signStatuses({ uri, ...times, statuses: of }, root))),
+  })
+  const made = { bytes, trust: openTrust(bytes), at: ctx.now.getTime(), root: kid }
+  // What another transaction is writing right now was not read; it says so when it commits.
+  if (begun === age) kept = made
+  return made
+}
+
+/** Issuers of the last two years, ended and withdrawn ones too: a pass outlives the key that signed it. */
+async function issuersOf(ctx: Context) {
+  const keys = await trustedKeys(ctx, purposes.ISSUER, sql`k.valid_until > ${ctx.now}::timestamptz - interval '2 years'`)
+  const names = await namesOf(ctx, [...new Set(keys.flatMap(({ holderId }) => holderId ?? []))])
+  return keys.map(({ kid, key, holderId, area, from, until, withdrawnAsOf }) => ({
+    kid,
+    publicKey: key,
+    name: names.get(holderId ?? '') ?? '',
+    areaCode: area,
+    validFrom: new Date(from),
+    validUntil: new Date(until ?? from),
+    withdrawnAt: withdrawnAsOf === null ? null : new Date(withdrawnAsOf),
+  }))
+}
+
+/** A full list for every list that has an entry: how many passes there are is nobody's business. */
+async function statusesOf(ctx: Context, only?: { county: string; list: number }): Promise<{ uri: string; statuses: Uint8Array }[]> {
+  const rows = await ctx.query(sql<{ county: string; list: number; places: number[] | null; values: number[] | null }>`
+    select county, list, array_agg(place order by place) filter (where status <> 0) as places,
+      array_agg(status order by place) filter (where status <> 0) as values from floating.copy
+    where ${only === undefined ? sql`true` : sql`county = ${only.county} and list = ${only.list}`} group by county, list order by county, list`)
+  return rows.map(({ county, list, places, values }) => {
+    const statuses = new Uint8Array(listPlaces)
+    places?.forEach((place, n) => {
+      statuses[place] = values?.[n] ?? 0
+    })
+    return { uri: uriOf(county, list), statuses }
+  })
+}
+
+/** Roots that count now: our own, as long as none was withdrawn, and those of partners. Our own are put into the ledger when they are first served. */
+async function rootsOf(ctx: Context, certifiers: readonly Pair[], province: { code: string; name: string }): Promise<RootKey[]> {
+  const rootOf = ({ publicKey }: Pair): RootKey => ({ publicKey, name: province.name, areaCode: province.code })
+  const listed = await trustedKeys(ctx, purposes.ROOT)
+  for (const { publicKey } of certifiers) {
+    const { kid, x, y } = publicKey
+    if (listed.some((each) => each.kid === kid)) continue
+    const key = { kty: 'EC', crv: 'P-256', x, y } as const
+    await trustKey(ctx, {
+      purpose: purposes.ROOT,
+      kid,
+      holderId: null,
+      name: province.name,
+      area: province.code,
+      key,
+      from: ctx.now.toISOString(),
+      until: null,
+    })
+  }
+  const withdrawn = new Set(listed.filter(({ withdrawnAsOf }) => withdrawnAsOf !== null).map(({ kid }) => kid))
+  const partners = (await trustedKeys(ctx, purposes.PARTNER)).filter((each) => standingAt(each, ctx.now) === 'TRUSTED')
+  return [
+    ...certifiers.filter(({ publicKey }) => !withdrawn.has(publicKey.kid)).map(rootOf),
+    ...partners.map(({ name, area, key }) => ({ publicKey: key, name, areaCode: area })),
+  ]
+}
+
+/** One status list as JWT, for verifiers of the twin. @throws DomainError NOT_FOUND for a list that no pass is in */
+export async function statusesAsJwt(
+  ctx: Context,
+  { secrets: { certifiers } }: { secrets: Secrets },
+  { county, list }: { county: string; list: number },
+  origin: string,
+): Promise<string> {
+  const [newest] = certifiers
+  const [found] = await statusesOf(ctx, { county, list })
+  if (found === undefined || newest === undefined) throw new DomainError('NOT_FOUND')
+  const expiresAt = new Date(ctx.now.getTime() + count('FLOW-PASS-LIST', 'days', everywhere) * dayMilliseconds)
+  const uri = `${origin}/pass/statuses/${county}/${list}`
+  return signStatusesTwin({ uri, issuedAt: ctx.now, expiresAt, statuses: found.statuses }, await signerFor(newest))
+}
+
+/** Keys of issuers that count, as JWK: those that were withdrawn are left out, since other software knows no dates. */
+export async function publicKeys(ctx: Context) {
+  const issuers = await issuersOf(ctx)
+  return issuers.flatMap(({ kid, publicKey: { x, y }, withdrawnAt }) =>
+    withdrawnAt === null ? [{ kty: 'EC', crv: 'P-256', x, y, kid, alg: 'ES256' }] : [],
+  )
+}

@@ -1,0 +1,209 @@
+/**
+ * Signing in: the hot path. Requests that arrive together are committed together; each gets its own answer.
+ *
+ * Who cannot scan the code types six digits. A hundred people in the room need them short, so they are guarded by how often one may be wrong: ten times
+ * for each person and gathering, then only the picture or the recorder helps. With two codes alive, that is one chance in fifty thousand.
+ */
+import { timingSafeEqual } from 'node:crypto'
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/attendance'
+import { attempt, type Call, cannot, type Context, DomainError, isSpent, type Secrets, sql } from '#platform'
+import { signedIn } from './confirmed.ts'
+import { notOnRoster, notYours } from './steps.ts'
+import type { State } from './states.ts'
+
+/** A code lives for its own half minute and the next: at most 60 seconds. */
+const windowMilliseconds = 30_000
+/** Digits live for their own minute and the next: time enough to type them from the wall. */
+const digitsMilliseconds = 60_000
+const mostWrong = 10
+/** A gathering does not last longer. */
+const wrongSeconds = 86_400
+
+function tokenFor(secrets: Secrets, gatheringId: string, window: number): string {
+  return secrets.passing('sign-in', `${gatheringId}:${window}`).subarray(0, 12).toString('base64url')
+}
+
+function digitsFor(secrets: Secrets, gatheringId: string, window: number): string {
+  const number = secrets.passing('sign-in digits', `${gatheringId}:${window}`).readUInt32BE() % 1_000_000
+  return String(number).padStart(6, '0')
+}
+
+/** The code to show on the wall now. */
+export function currentCode(secrets: Secrets, gatheringId: string, now: Date): { token: string; validUntil: string; digits: string } {
+  const window = Math.floor(now.getTime() / windowMilliseconds)
+  return {
+    token: tokenFor(secrets, gatheringId, window),
+    validUntil: new Date((window + 2) * windowMilliseconds).toISOString(),
+    digits: digitsFor(secrets, gatheringId, Math.floor(now.getTime() / digitsMilliseconds)),
+  }
+}
+
+const isTyped = ({ body }: SignIn): boolean => body.how === 'CODE' && /^\d{6}$/.test(body.token ?? '')
+
+function codeIsFresh(secrets: Secrets, call: SignIn, now: Date): boolean {
+  const { params, body } = call
+  const [codeFor, milliseconds] = isTyped(call) ? [digitsFor, digitsMilliseconds] : [tokenFor, windowMilliseconds]
+  const window = Math.floor(now.getTime() / milliseconds)
+  return [window, window - 1].some((w) => {
+    const right = Buffer.from(codeFor(secrets, params.gatheringId, w))
+    const given = Buffer.from(body.token ?? '')
+    return right.length === given.length && timingSafeEqual(right, given)
+  })
+}
+
+type SignIn = Call<typeof contract.signInToGathering>
+type Answer = z.output<typeof contract.signInToGathering.returns>
+
+const expired = () =>
+  cannot(
+    'CODE_EXPIRED',
+    '这个签到码已过期。请扫现场屏幕上最新的码，或请记录人点名。',
+    'This code has expired. Scan the one now on the screen, or ask the recorder.',
+  )
+const wrongDigits = () =>
+  cannot(
+    'CODE_EXPIRED',
+    '数字不对或已经换了。请输入屏幕上现在的六位数字，或扫码。',
+    'These digits are wrong or have changed. Type the six now on the screen, or scan the code.',
+  )
+const tooOften = () =>
+  cannot(
+    'CODE_EXPIRED',
+    '数字输错太多次，这次活动不能再用数字签到。请扫现场的码，或请记录人点名。',
+    'Wrong digits were typed too often for this gathering. Scan the code there, or ask the recorder.',
+  )
+const onsiteOnly = () =>
+  cannot('OUTSIDE_WINDOW', '这次活动只在现场进行，请扫现场的签到码。', 'This gathering is on site only; scan the code there.')
+
+interface Found {
+  n: number
+  found: boolean
+  onRoster: boolean
+  state: State
+  mode: string
+  before: string
+  at: string | null
+  spent: boolean
+}
+
+/** Whose wrong digits are counted together: one person at one gathering. Null for who has not typed any. */
+const keyOf = (secrets: Secrets, call: SignIn): Buffer | null =>
+  isTyped(call) ? secrets.passing('sign-in tries', `${call.params.memberId}:${call.params.gatheringId}`.toLowerCase()) : null
+
+const tries = 'meetings.signIn'
+const spent = (ctx: Context) => isSpent(ctx, tries, sql<Buffer | null>`asked.tries`, mostWrong, wrongSeconds)
+
+/**
+ * Refuses codes that are wrong, in memory. Of many digits that one person sends at once only those before the first wrong one are looked at: all others
+ * count as wrong, or a thousand guesses in one moment would be one try.
+ */
+async function judgeCodes(ctx: Context, secrets: Secrets, calls: readonly SignIn[], outcomes: (Answer | DomainError | undefined)[]) {
+  const wrong = new Map<string, Buffer>()
+  for (const [n, call] of calls.entries()) {
+    if (outcomes[n] !== undefined || call.body.how !== 'CODE') continue
+    const key = keyOf(secrets, call)
+    const name = key?.toString('hex') ?? ''
+    if (!wrong.has(name) && codeIsFresh(secrets, call, ctx.now)) continue
+    outcomes[n] = key === null ? expired() : wrongDigits()
+    if (key !== null) wrong.set(name, key)
+  }
+  for (const key of wrong.values()) {
+    await attempt(ctx, tries, key, mostWrong, wrongSeconds).catch((error: unknown) => {
+      if (!(error instanceof DomainError)) throw error
+      calls.forEach((call, n) => {
+        if (keyOf(secrets, call)?.equals(key) === true) outcomes[n] = tooOften()
+      })
+    })
+  }
+}
+
+/** Signs in a group of callers in one statement. @returns an answer or a refusal for each, in order */
+export async function signIn(ctx: Context, secrets: Secrets, calls: SignIn[]): Promise<(Answer | DomainError)[]> {
+  const outcomes: (Answer | DomainError | undefined)[] = calls.map(({ params, caller }) => {
+    if (caller.account?.subjectId !== params.memberId) return notYours()
+    return undefined
+  })
+  await judgeCodes(ctx, secrets, calls, outcomes)
+  const open = calls.flatMap((call, n) => (outcomes[n] === undefined ? [{ call, n }] : []))
+  if (open.length === 0) return outcomes as (Answer | DomainError)[]
+  const rows = await ctx.query(sql<{ n: number; at: string; heldOn: string | null }>`
+    update meetings.attendance a set state = asked.state, leave_reason = null, confirmed_by = 'SELF', device_at = asked.device_at, confirmed_at = platform.now()
+    from (${asking(secrets, open)}) asked
+    -- One by one by its key; joined, the planner would look through all gatherings of the organisation.
+    cross join lateral (
+      select g.held_on, g.mode from meetings.gathering g where g.county = asked.county and g.id = asked.gathering_id
+        and (g.organisation_id = asked.organisation_id) is true and g.state = 'IN_PROGRESS' offset 0) g
+    where a.county = asked.county and a.gathering_id = asked.gathering_id and a.member_id = asked.member_id
+      and (asked.state = 'PRESENT_ONSITE' or g.mode <> 'ONSITE') and a.state not in ('PRESENT_ONSITE', 'PRESENT_ONLINE')
+      ${open.some(({ call }) => isTyped(call)) ? sql`and not ${spent(ctx)}` : sql``}
+    returning asked.n, a.confirmed_at as at, g.held_on`)
+  for (const { n, at, heldOn } of rows) {
+    const call = calls[n]
+    if (call === undefined) continue
+    const { node, params, caller, body } = call
+    outcomes[n] = { memberId: params.memberId, state: stateBy(body.how), confirmedAt: at, repeated: false }
+    ctx.emit(
+      {
+        type: signedIn,
+        county: node.county,
+        nodeId: node.id,
+        path: node.path,
+        subjectId: params.memberId,
+        data: { gatheringId: params.gatheringId, how: body.how, heldOn },
+      },
+      caller,
+    )
+    ctx.audit({ operation: 'meetings.signInToGathering', county: node.county, subjectId: params.memberId, rows: 1 }, caller)
+  }
+  await explain(ctx, secrets, calls, outcomes)
+  return outcomes as (Answer | DomainError)[]
+}
+
+const stateBy = (how: SignIn['body']['how']) => (how === 'CODE' ? ('PRESENT_ONSITE' as const) : ('PRESENT_ONLINE' as const))
+
+/** SQL: what the callers ask for, a row each. */
+const asking = (secrets: Secrets, open: readonly { call: SignIn; n: number }[]) => sql`
+  select * from unnest(${open.map((o) => o.call.node.county)}::text[], ${open.map((o) => o.call.params.gatheringId)}::uuid[],
+    ${open.map((o) => o.call.node.id)}::uuid[], ${open.map((o) => o.call.params.memberId)}::uuid[],
+    ${open.map((o) => stateBy(o.call.body.how))}::text[], ${open.map((o) => o.call.body.deviceAt)}::timestamptz[], ${open.map((o) => o.n)}::int[],
+    ${open.map((o) => keyOf(secrets, o.call))}::bytea[]) as t(county, gathering_id, organisation_id, member_id, state, device_at, n, tries)`
+
+/** Why nothing was written for the rest. Asked afterwards, so that it sees what another call or another node wrote meanwhile. */
+async function explain(
+  ctx: Context,
+  secrets: Secrets,
+  calls: readonly SignIn[],
+  outcomes: (Answer | DomainError | undefined)[],
+): Promise<void> {
+  const rest = calls.flatMap((call, n) => (outcomes[n] === undefined ? [{ call, n }] : []))
+  if (rest.length === 0) return
+  const rows = await ctx.query(sql<Found>`
+    select asked.n, g.id is not null as found, a.member_id is not null as "onRoster", g.state, g.mode, a.state as before, a.confirmed_at as at, ${spent(ctx)} as spent
+    from (${asking(secrets, rest)}) asked
+    left join meetings.gathering g on g.county = asked.county and g.id = asked.gathering_id and g.organisation_id = asked.organisation_id
+    left join meetings.attendance a on a.county = asked.county and a.gathering_id = asked.gathering_id and a.member_id = asked.member_id`)
+  for (const row of rows) {
+    const call = calls[row.n]
+    if (call !== undefined) outcomes[row.n] = explained(row, call, ctx.now)
+  }
+}
+
+function explained(row: Found, call: SignIn, now: Date): Answer | DomainError {
+  if (!row.found) return new DomainError('NOT_FOUND')
+  if (!row.onRoster) return notOnRoster()
+  if (row.before === 'PRESENT_ONSITE' || row.before === 'PRESENT_ONLINE') {
+    return { memberId: call.params.memberId, state: row.before, confirmedAt: row.at ?? now.toISOString(), repeated: true }
+  }
+  if (row.state !== 'IN_PROGRESS') {
+    return cannot(
+      'WRONG_STATE',
+      '活动还没有开始，或已经结束，不能签到。如您到了会，请告诉记录人。',
+      'The gathering is not in progress. If you were there, tell the recorder.',
+    )
+  }
+  if (row.mode === 'ONSITE' && call.body.how === 'ONLINE') return onsiteOnly()
+  if (row.spent) return tooOften()
+  // It began between the two statements: the next try will do.
+  return new DomainError('BUSY', { retryAfter: 1 })
+}

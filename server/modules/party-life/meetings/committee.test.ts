@@ -1,0 +1,179 @@
+/** Given a township's committee with seats: it holds its own meetings, as its branches hold theirs. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { askLeave, putAttendance } from '#contract/party-life/attendance'
+import { me } from '#contract/portal/identity'
+import * as meetings from '#contract/party-life/meetings'
+import { listNotifications } from '#contract/portal/notifications'
+import { putChange } from '#contract/directory/organisations'
+import { putFeed } from '#contract/portal/papers'
+import { amendGathering, confirmGathering, putRecord } from '#contract/party-life/record'
+import { putStudyPlan } from '#contract/party-life/study'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { addDays, addMonths, dayOf } from '#rules'
+import { earlierToday } from '../../../test/gathering.ts'
+
+const today = dayOf(new Date())
+let place: OpenTestHouse
+let clerk: Person
+let seated: string[]
+beforeAll(async () => {
+  place = await openTestHouse()
+  clerk = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  seated = [...(await place.addMembers('甲村党支部', 4)).slice(0, 2), ...(await place.addMembers('乙村党支部', 3)).slice(0, 1)]
+})
+afterAll(() => place.close())
+
+const organisationId = () => place.node('甲镇党委').id
+const term = (memberIds: readonly string[]) => ({
+  params: { organisationId: organisationId(), changeId: randomUUID() },
+  body: {
+    documentNo: `甲党发〔2026〕${memberIds.length}号`,
+    decidedOn: addDays(today, -30),
+    effectiveOn: addDays(today, -30),
+    change: {
+      kind: 'TERM' as const,
+      term: {
+        seq: 1,
+        startOn: addDays(today, -30),
+        nominalEndOn: addMonths(today, 60),
+        extendedTo: null,
+        seats: memberIds.map((memberId, n) => ({
+          role: n === 0 ? ('书记' as const) : ('委员' as const),
+          memberId,
+          name: '-',
+          from: addDays(today, -30),
+          until: null,
+          source: 'ELECTED' as const,
+        })),
+      },
+    },
+  },
+})
+const seat = (memberIds: readonly string[]) => clerk.call(putChange, term(memberIds))
+const plan = (kind: 'COMMITTEE_MEETING' | 'THEME_DAY' | 'THEORY_STUDY', at = new Date(Date.now() + 3 * 86_400_000).toISOString()) => ({
+  title: '党委会',
+  segments: [{ id: randomUUID(), kind }],
+  mode: 'ONSITE' as const,
+  plannedStart: at,
+})
+
+// Was: nobody could plan anything there, and no sentence said why.
+test('its clerk plans, those in office are told wherever they belong, and one of them confirms the record', async () => {
+  const params = { organisationId: organisationId(), gatheringId: randomUUID() }
+  expect((await clerk.ask(meetings.putGathering, { params, body: plan('COMMITTEE_MEETING') })).body).toMatchObject({
+    code: 'KIND_NOT_APPLICABLE',
+  })
+  const [memberId = '', other = '', far = ''] = seated
+  const member = await place.signIn('MEMBER', '甲村党支部', { memberId, name: '白世志' })
+  await place.signIn('MEMBER', '乙村党支部', { memberId: far, name: '黄开才' })
+  await seat(seated)
+  expect((await clerk.ask(meetings.putGathering, { params, body: plan('THEME_DAY') })).body).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
+  await clerk.call(meetings.putGathering, { params, body: plan('COMMITTEE_MEETING') })
+  const { roster } = await clerk.call(meetings.notifyGathering, { params })
+  expect(roster.map((row) => row.memberId).sort()).toEqual([...seated].sort())
+  expect((await member.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('会议通知：党委会')
+
+  // The page of the meeting opens in the post that the seat brings.
+  const { posts } = await member.call(me)
+  expect(posts.find((post) => post.organisationId === organisationId())?.roleName.zh).toBe('班子成员')
+  const asSeated = member.as(posts.find((post) => post.organisationId === organisationId())?.id ?? '')
+  expect((await asSeated.call(meetings.getGathering, { params })).title).toBe('党委会')
+  await asSeated.call(askLeave, { params: { ...params, memberId }, body: { reason: 'WORK_DUTY' } })
+  // Was: nobody heard of it; only secretaries and recorders of branches did.
+  expect((await clerk.call(listNotifications)).items.map(({ kind }) => kind)).toContain('meetings.leave')
+
+  const held = { organisationId: organisationId(), gatheringId: randomUUID() }
+  const at = earlierToday()
+  await clerk.call(meetings.putGathering, { params: held, body: plan('COMMITTEE_MEETING', at) })
+  await clerk.call(meetings.startGathering, { params: held, body: { at } })
+  const rows = seated.map((id) => ({ memberId: id, state: 'PRESENT_ONSITE' as const, deviceAt: new Date().toISOString() }))
+  const { version } = await clerk.call(putAttendance, { params: held, body: { rows } })
+  const item = { id: randomUUID(), title: '村干部任用' }
+  const vote = { itemId: item.id, title: item.title, ballot: 'HANDS' as const, agree: 2, against: 0, abstain: 0 }
+  const resolutions = [vote, { ...vote, kind: 'CADRE' as const }]
+  const record = {
+    actualStart: at,
+    actualEnd: new Date().toISOString(),
+    hostId: other,
+    agenda: [item],
+    minutes: '研究换届。',
+    resolutions,
+    version,
+  }
+  // Was: a committee admitted members by the article on branches, and a branch decided on cadres.
+  const admission = { ...record, resolutions: [{ ...vote, kind: 'ADMISSION' as const }] }
+  expect(await clerk.refusal(putRecord, { params: held, body: admission })).toMatchObject({ fields: [{ path: 'body.resolutions.0.kind' }] })
+  const written = await clerk.call(putRecord, { params: held, body: record })
+  expect(written.confirmers.map(({ name }) => name)).toContain('白世志')
+  expect(await clerk.refusal(confirmGathering, { params: held, body: { version: written.version } })).toMatchObject({ code: 'SAME_PERSON' })
+  const confirmed = await asSeated.call(confirmGathering, { params: held, body: { version: written.version } })
+  // Was: 有效, by the article on committees of branches.
+  expect(confirmed).toMatchObject({
+    state: 'CONFIRMED',
+    verdicts: [{ valid: true, eligible: 3, ruleId: null, reads: 'NO_MINIMUM' }],
+    resolutions: [
+      { passed: true, ruleId: 'MEET-COMMITTEE-PASS' },
+      { passed: true, ruleId: 'CADRE-QUORUM' },
+    ],
+  })
+
+  // Was: those with a seat were asked to agree and could not; who could, above, never heard of it.
+  const above = await place.signIn('COMMITTEE_ADMIN', '甲县委')
+  const amendment = {
+    params: { ...held, amendmentId: randomUUID() },
+    body: { field: 'minutes' as const, new: '研究了换届。', reason: '漏字' },
+  }
+  expect(await clerk.refusal(amendGathering, amendment)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  await place.catchUp()
+  const asked = async (person: Person) =>
+    (await person.call(listNotifications)).items.filter(({ kind }) => kind === 'identity.toAgree').length
+  expect([await asked(above), await asked(member)]).toEqual([1, 0])
+
+  // Whoever leaves the seat reads there no more.
+  await seat(seated.slice(1))
+  expect((await asSeated.ask(meetings.getGathering, { params })).status).toBe(403)
+})
+
+test('the records of its branches stay theirs', async () => {
+  const params = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
+  expect(await clerk.refusal(meetings.putGathering, { params, body: plan('THEME_DAY') })).toMatchObject({ status: 403 })
+})
+
+// Was: it had no kind of its own, and the clerk could not say what was studied.
+test('the theory study group is that of the committee, and its clerk says what is studied', async () => {
+  const params = { organisationId: organisationId(), gatheringId: randomUUID() }
+  await clerk.call(meetings.putGathering, { params, body: plan('THEORY_STUDY') })
+  expect((await clerk.call(meetings.notifyGathering, { params })).roster.every(({ memberId }) => seated.includes(memberId))).toBe(true)
+  const items = [{ id: randomUUID(), packId: null, title: '乡村振兴', minutes: 60 }]
+  expect(await clerk.call(putStudyPlan, { params, body: { items, version: 0 } })).toMatchObject({ minutes: 60, mayChange: true })
+  const branch = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
+  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const refused = await secretary.ask(meetings.putGathering, { params: branch, body: plan('THEORY_STUDY') })
+  expect(refused.body).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
+})
+
+// Was: whoever had a seat in the committee read what every branch below had recorded, also of its committee.
+test('a seat in the committee opens its own meetings, and none of the branches below', async () => {
+  const asSeated = await place.signIn('GUEST', '甲镇党委', { memberId: seated[2] ?? '' })
+  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const own = { organisationId: organisationId(), gatheringId: randomUUID() }
+  const params = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
+  await clerk.call(meetings.putGathering, { params: own, body: plan('COMMITTEE_MEETING') })
+  await secretary.call(meetings.putGathering, { params, body: plan('THEME_DAY') })
+
+  expect((await asSeated.ask(meetings.getGathering, { params })).status).toBe(404)
+  const { items } = await asSeated.call(meetings.listGatherings, { params: { organisationId: organisationId() } })
+  expect(items.map(({ id }) => id)).toContain(own.gatheringId)
+  expect(items.map(({ id }) => id)).not.toContain(params.gatheringId)
+  const feed = { token: 'a'.repeat(43), organisationId: params.organisationId, label: '手机' }
+  expect((await asSeated.ask(putFeed, { params: { feedId: randomUUID() }, body: feed })).status).toBe(404)
+})
+
+// Was: from above somebody of another town was seated, whom no meeting of the committee expected and no notice reached.
+test('a seat is for whoever belongs to the committee or below it', async () => {
+  const above = await place.signIn('ORG_DEPARTMENT', '省委')
+  const elsewhere = await place.addMembers('丙村党支部', 1)
+  const refused = await above.refusal(putChange, term(elsewhere))
+  expect(refused).toMatchObject({ code: 'CHANGE_NOT_POSSIBLE', title: expect.stringContaining('先转接到这里') as string })
+})

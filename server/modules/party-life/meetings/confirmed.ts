@@ -1,0 +1,117 @@
+/** What is on record, as the duties and the overview read it: confirmed segments, one row each. */
+import type { segmentKinds } from '#contract/party-life/meetings'
+import { ofMembership } from '#contract/roles'
+import { type Context, sql } from '#platform'
+import { isFew } from '#rules'
+
+export interface HeldSegment {
+  id: string
+  gatheringId: string
+  organisationId: string
+  groupId: string | null
+  kind: (typeof segmentKinds)[number]
+  heldOn: string
+  valid: boolean
+  /** No rule states how many must come, and few did. */
+  few: boolean
+  lateEntry: boolean
+}
+
+/** Confirmed segments of these organisations held within [from, until]. */
+export async function heldSegments(
+  ctx: Context,
+  county: string,
+  organisationIds: readonly string[],
+  from: string,
+  until: string,
+): Promise<HeldSegment[]> {
+  const rows = await ctx.query(sql<Omit<HeldSegment, 'few'> & { ruleId: string | null; eligible: number; present: number }>`
+    select s.id, s.gathering_id, g.organisation_id, g.group_id, s.kind, g.held_on, s.valid, s.rule_id, s.eligible, s.present, g.late_entry
+    from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
+    where g.county = ${county} and g.organisation_id = any(${organisationIds}::uuid[]) and g.state in ('CONFIRMED', 'ARCHIVED')
+      and g.held_on between ${from} and ${until} order by g.held_on, s.id`)
+  return rows.map(({ ruleId, eligible, present, ...held }) => ({ ...held, few: ruleId === null && isFew({ eligible, present }) }))
+}
+
+interface Passed {
+  heldOn: string
+  title: string
+  /** With a vote: expected, present, and in favour. */
+  eligible: number
+  present: number
+  agree: number
+}
+
+/** Resolutions that confirmed meetings of all members have passed on this day (Asia/Shanghai) or later, the oldest first. */
+export const passedSince = (ctx: Context, county: string, organisationId: string, day: string): Promise<Passed[]> =>
+  ctx.query(sql<Passed>`
+    select g.held_on, r.title, r.eligible, r.present, r.agree from meetings.gathering g
+    cross join rows from (jsonb_to_recordset(g.resolutions) as (title text, eligible int, present int, agree int, passed boolean)) with ordinality r
+    where g.county = ${county} and g.organisation_id = ${organisationId} and g.state in ('CONFIRMED', 'ARCHIVED') and g.held_on >= ${day} and r.passed
+      and exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and s.kind = 'GENERAL_MEETING')
+    order by g.held_on, g.actual_start, g.confirmed_at, g.id, r.ordinality`)
+
+/** The last day on which a confirmed record has somebody present; null without one. */
+export const lastAttended = async (ctx: Context, county: string, memberId: string): Promise<string | null> =>
+  (
+    await ctx.get(sql<{ day: string | null }>`
+      select max(g.held_on) as day from meetings.attendance a join meetings.gathering g on g.county = a.county and g.id = a.gathering_id
+      where a.county = ${county} and a.member_id = ${memberId} and a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE') and g.state in ('CONFIRMED', 'ARCHIVED')`)
+  ).day
+
+/**
+ * Since when each of these organisations keeps its records here: the day its first office was given, or an earlier one of which a record was made in
+ * time. Those that have not come yet are left out.
+ */
+export async function recordsFrom(ctx: Context, organisations: readonly { county: string; id: string }[]): Promise<Map<string, string>> {
+  const rows = await ctx.query(sql<{ id: string; day: string }>`
+    select id, min(day) as day from (
+      select organisation_id as id, held_on as day from meetings.gathering
+      where (county, organisation_id) in (select * from unnest(${organisations.map((o) => o.county)}::text[], ${organisations.map((o) => o.id)}::uuid[]))
+        and state in ('CONFIRMED', 'ARCHIVED') and not late_entry
+      union all
+      select node_id, greatest(from_day, (granted_at at time zone 'Asia/Shanghai')::date) from platform.post
+      where node_id = any(${organisations.map((o) => o.id)}::uuid[]) and role <> all(${ofMembership}::text[])) begun group by 1`)
+  return new Map(rows.map(({ id, day }) => [id, day]))
+}
+
+/** What a person's own sign-in emits: `data.heldOn` is the day it counts on, null while the gathering has none. */
+export const signedIn = 'meetings.attendance.signedIn'
+
+/** What is said about a gathering in one line. */
+export interface AboutGathering {
+  id: string
+  title: string
+  heldOn: string | null
+  kinds: HeldSegment['kind'][]
+}
+
+/** Title, day and kinds of these gatherings, by id. */
+export async function aboutGatherings(
+  ctx: Context,
+  asked: readonly { county: string; gatheringId: string }[],
+): Promise<Map<string, AboutGathering>> {
+  if (asked.length === 0) return new Map()
+  const rows = await ctx.query(sql<AboutGathering>`
+    select g.id, g.title, g.held_on,
+      array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place) as kinds
+    from (select distinct * from unnest(${asked.map(({ county }) => county)}::text[], ${asked.map(({ gatheringId }) => gatheringId)}::uuid[])
+      as t(county, id)) t join meetings.gathering g using (county, id)`)
+  return new Map(rows.map((row) => [row.id, row]))
+}
+
+/** The gatherings confirmed last in the whole house, oldest of them first. */
+export async function lastConfirmed(ctx: Context, limit: number) {
+  const rows = await ctx.query(sql<{
+    id: string
+    county: string
+    organisationId: string
+    path: string
+    confirmedAt: string
+    expected: number
+    present: number
+  }>`
+    select id, county, organisation_id, path, confirmed_at, expected, present from meetings.gathering
+    where confirmed_at is not null and state in ('CONFIRMED', 'ARCHIVED') order by confirmed_at desc, id limit ${limit}`)
+  return rows.toReversed()
+}

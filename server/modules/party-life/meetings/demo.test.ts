@@ -1,0 +1,354 @@
+/** Given the whole demo as `npm start` makes it: what must never be false of records holds for the history that was written set-based. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { checkIdentityNumber, dayOf, everywhere, headsOf, verdictOn } from '#rules'
+import { demoId } from '#modules/directory/organisations'
+import { type RawBuilder, sql } from '#platform'
+import { modules } from '../../../modules.ts'
+import { seedDemo } from '../../../seed.ts'
+import { spellPerson } from '#modules/directory/areas'
+
+/** What duties and the overview compute from these is tested with them. */
+const written = ['areas', 'organisations', 'members', 'meetings', 'floating', 'identity']
+
+let place: OpenTestHouse
+
+beforeAll(async () => {
+  place = await openTestHouse([], { spoilt: true })
+  await seedDemo(
+    place.url,
+    place.house,
+    modules.filter((module) => written.includes(module.name)),
+    () => {},
+  )
+}, 600_000)
+afterAll(() => place.close())
+
+const rows = <Row>(query: RawBuilder<Row>) => place.inside((ctx) => ctx.query(query))
+const one = <Row>(query: RawBuilder<Row>) => place.inside((ctx) => ctx.get(query))
+const village = demoId('branch', '隔界村')
+
+describe('members', () => {
+  test('about thirty thousand in about sixteen hundred branches, and eleven in 隔界村 with a committee', async () => {
+    const { members, branches } = await one(sql<{ members: number; branches: number }>`
+      select count(*)::int as members, count(distinct organisation_id)::int as branches from members.member`)
+    expect(members).toBeGreaterThan(27_000)
+    expect(branches).toBeGreaterThan(1500)
+    const full = await rows(sql<{ name: string }>`
+      select name from members.member where organisation_id = ${village} and stage = 'FULL' and membership = 'NORMAL'`)
+    expect(full).toHaveLength(11)
+    const { seats } = await one(
+      sql<{ seats: { role: string; name: string }[] }>`select seats from organisations.term where organisation_id = ${village}`,
+    )
+    expect(seats.map(({ role, name }) => `${role} ${name}`)).toEqual(['书记 李阿普', '组织委员 白云芬', '宣传委员 陶正学'])
+  })
+
+  test('identity numbers are valid, of nobody, and each one only once; masks and hashes belong to them', async () => {
+    const sealed = await rows(sql<{ identity: Buffer; hash: Buffer; masked: string; bornOn: string }>`
+      select identity_sealed as identity, identity_hash as hash, identity_masked as masked, born_on as "bornOn" from members.member
+      where ('x' || right(id::text, 2))::bit(8)::int % 16 = 0`)
+    expect(sealed.length).toBeGreaterThan(1000)
+    const { secrets } = place.house.services
+    for (const { identity, hash, masked, bornOn } of sealed) {
+      const number = secrets.open(identity)
+      expect(checkIdentityNumber(number)).toEqual({ ok: true })
+      expect(number).toMatch(/^5300001900/)
+      expect(bornOn > '1930').toBe(true)
+      expect(secrets.lookup('identity', number).equals(hash)).toBe(true)
+      expect(masked).toBe(`530000***********${number.slice(-1)}`)
+    }
+    expect(await rows(sql`select identity_hash from members.member group by 1 having count(*) > 1`)).toEqual([])
+    expect(await rows(sql`select phone_hash from members.member group by 1 having count(*) > 1`)).toEqual([])
+    expect(await rows(sql`select id from members.member where phone_masked !~ '^(100|199)[*]{4}[0-9]{4}$'`)).toEqual([])
+  })
+
+  test('names are spelt as the search spells them, and dates agree', async () => {
+    const named = await rows(
+      sql<{ name: string; pinyin: string; initials: string }>`select name, pinyin, initials from members.member limit 500`,
+    )
+    for (const { name, pinyin, initials } of named) expect({ pinyin, initials }).toEqual(spellPerson(name))
+    expect(
+      await rows(sql`
+      select id from members.member where joined_on <= born_on + interval '18 years' or full_member_on < joined_on or joined_on > platform.today()
+        or (stage = 'FULL') <> (full_member_on is not null) or (stage = 'PROBATIONARY' and joined_on < platform.today() - interval '1 year')`),
+    ).toEqual([])
+  })
+
+  test('everybody has one open affiliation, to the branch on record, and tallies equal what they count', async () => {
+    expect(
+      await rows(sql`
+      select m.id from members.member m left join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
+      where m.membership <> 'SUSPENDED' and a.organisation_id is distinct from m.organisation_id`),
+    ).toEqual([])
+    expect(
+      await rows(sql`
+      select t.organisation_id from members.tally t join members.member m on m.county = t.county and m.organisation_id = t.organisation_id
+      group by t.county, t.organisation_id, t.all_members, t.full_members, t.path having
+        t.all_members <> count(*) filter (where stage in ('FULL', 'PROBATIONARY') and membership = 'NORMAL')
+        or t.full_members <> count(*) filter (where stage = 'FULL' and membership = 'NORMAL') or t.path <> min(m.path)`),
+    ).toEqual([])
+    expect(
+      await rows(
+        sql`select m.id from members.member m join organisations.organisation o on o.id = m.organisation_id where o.path <> m.path or o.county <> m.county`,
+      ),
+    ).toEqual([])
+  })
+
+  test('whoever has a seat is a full member of the branch, or of one below the committee; a committee sits where there are enough', async () => {
+    expect(
+      await rows(sql`
+      select t.organisation_id from organisations.term t join organisations.organisation o on o.id = t.organisation_id, jsonb_array_elements(t.seats) seat
+      left join members.member m on m.id = (seat->>'memberId')::uuid
+      where m.id is null or not starts_with(m.path, o.path) or m.stage <> 'FULL' or m.name <> seat->>'name'`),
+    ).toEqual([])
+    expect(
+      await rows(sql`
+      select t.organisation_id from organisations.term t join members.tally n on n.organisation_id = t.organisation_id
+      where (n.full_members >= 7) <> (jsonb_array_length(t.seats) >= 3)`),
+    ).toEqual([])
+  })
+})
+
+describe('meetings', () => {
+  test('what is confirmed was recorded by one person and confirmed by another, after it was held', async () => {
+    expect(
+      await rows(sql`
+      select id from meetings.gathering where state in ('CONFIRMED', 'ARCHIVED') and (recorder_account_id is null or confirmed_account_id is null
+        or recorder_account_id = confirmed_account_id or digest is null or minutes = '' or confirmed_at < actual_end or confirmed_at > platform.now()
+        or present > expected or expected = 0 or held_on > ${dayOf(new Date())})`),
+    ).toEqual([])
+    expect(
+      await rows(
+        sql`select id from meetings.gathering where state in ('PLANNED', 'NOTIFIED') and planned_start < platform.now() - interval '1 hour'`,
+      ),
+    ).toEqual([])
+    expect(
+      await rows(
+        sql`select id from meetings.gathering where late_entry <> (late_reason <> '') or (state = 'CANCELLED') <> (cancel_reason <> '')`,
+      ),
+    ).toEqual([])
+  })
+
+  test('where names are kept they add up to the counts, and every name is one of the branch', async () => {
+    expect(
+      await rows(sql`
+      select g.id from meetings.gathering g join meetings.attendance a on a.county = g.county and a.gathering_id = g.id
+      where g.state in ('CONFIRMED', 'ARCHIVED') group by g.id, g.expected, g.present
+      having g.expected <> count(*) filter (where a.expected) or g.present <> count(*) filter (where a.expected and a.state like 'PRESENT%')`),
+    ).toEqual([])
+    expect(
+      await rows(sql`
+      select a.member_id from meetings.attendance a join meetings.gathering g on g.county = a.county and g.id = a.gathering_id
+      left join members.member m on m.county = a.county and m.id = a.member_id where m.organisation_id is distinct from g.organisation_id or m.name <> a.name`),
+    ).toEqual([])
+    expect(
+      await rows(sql`
+      select a.member_id from meetings.attendance a where (a.state in ('LEAVE', 'EXCUSED_LONG_TERM')) <> (a.leave_reason is not null)
+        or (a.state in ('EXPECTED', 'EXCUSED_LONG_TERM')) <> (a.confirmed_by is null)
+        or a.confirmed_at > platform.now()`),
+    ).toEqual([])
+  })
+
+  test('verdicts are those that the rules pronounce over the names', async () => {
+    type Told = {
+      id: string
+      kind: 'THEME_DAY' | 'COMMITTEE_MEETING'
+      valid: boolean
+      eligible: number
+      present: number
+      need: number
+      sentence: object
+      ruleId: string | null
+      ruleVersion: string | null
+    }
+    const told = await rows(sql<Told & { roster: { state: 'LEAVE'; expected: boolean; hasVote: boolean }[] }>`
+      select s.id, s.kind, s.valid, s.eligible, s.present, s.need, s.sentence, s.rule_id as "ruleId", s.rule_version as "ruleVersion",
+        (select jsonb_agg(jsonb_build_object('state', a.state, 'expected', a.expected, 'hasVote', a.has_vote)) from meetings.attendance a
+          where a.county = s.county and a.gathering_id = s.gathering_id) as roster
+      from meetings.segment s where s.valid is not null
+        and exists (select from meetings.attendance a where a.county = s.county and a.gathering_id = s.gathering_id)
+      order by s.valid, s.id limit 1500`)
+    expect(told.length).toBeGreaterThan(500)
+    for (const { roster, ...stored } of told) {
+      const { segmentId, ...pronounced } = verdictOn({ id: stored.id, kind: stored.kind }, headsOf(roster), {
+        ...everywhere,
+        who: stored.kind === 'COMMITTEE_MEETING' ? 'BRANCH_COMMITTEE' : 'MEMBERS',
+      })
+      expect({ ...pronounced, id: segmentId }).toEqual(stored)
+    }
+    expect(
+      await rows(sql`
+      select s.id from meetings.segment s join meetings.gathering g on g.county = s.county and g.id = s.gathering_id
+      where (s.valid is not null) <> (g.state in ('CONFIRMED', 'ARCHIVED')) or s.planned_start <> g.planned_start`),
+    ).toEqual([])
+    const { invalid } = await one(sql<{ invalid: number }>`select count(*)::int as invalid from meetings.segment where not valid`)
+    expect(invalid).toBeGreaterThan(20)
+  })
+
+  test('most of what the rules ask for was done, not all; something is going on now; 隔界村 still owes this quarter its general meeting', async () => {
+    const { share } = await one(sql<{ share: number }>`
+      select count(distinct (organisation_id, to_char(held_on, 'YYYY-MM'))) filter (where kind = 'THEME_DAY')::float8
+        / (count(distinct organisation_id) * count(distinct to_char(held_on, 'YYYY-MM'))) as share
+      from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
+      where g.state in ('CONFIRMED', 'ARCHIVED') and held_on < date_trunc('month', platform.today()) and held_on >= date_trunc('month', platform.today()) - interval '12 months'`)
+    expect(share).toBeGreaterThan(0.9)
+    expect(share).toBeLessThan(0.98)
+    const states = await rows(sql<{ state: string }>`select distinct state from meetings.gathering order by 1`)
+    expect(states.map((row) => row.state)).toEqual(
+      expect.arrayContaining(['ARCHIVED', 'CANCELLED', 'CONFIRMED', 'IN_PROGRESS', 'NOTIFIED', 'PLANNED']),
+    )
+    const quarterly = await one(sql<{ held: number; before: number; open: number }>`
+      select count(*) filter (where s.valid and g.held_on >= date_trunc('quarter', platform.today()))::int as held,
+        count(*) filter (where s.valid and g.held_on < date_trunc('quarter', platform.today()))::int as before,
+        count(*) filter (where not s.valid)::int as open
+      from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
+      where g.organisation_id = ${village} and s.kind = 'GENERAL_MEETING'`)
+    expect(quarterly).toMatchObject({ held: 0, open: 1 })
+    expect(quarterly.before).toBeGreaterThanOrEqual(3)
+  })
+})
+
+test('the people of the demo can sign in and act in the post they are offered with', async () => {
+  const offered = await rows(sql<{ name: string; roles: string[] | null; face: string }>`
+    select d.name, d.face, (select array_agg(p.role order by p.granted_at, p.id) from platform.post p join platform.account a on a.id = p.account_id
+      where a.name = d.name) as roles from identity.demo_person d order by d.place`)
+  expect(offered.map(({ name, roles }) => `${name} ${roles?.[0] ?? '-'}`)).toEqual([
+    '李阿普 BRANCH_SECRETARY',
+    '盘文亮 MEMBER',
+    '白云芬 RECORDER',
+    '周丽萍 COMMITTEE_ADMIN',
+    '张绍明 MEMBER',
+    '龙正华 MEMBER',
+    '陈国安 BRANCH_SECRETARY',
+    '刘德芳 COMMITTEE_ADMIN',
+    '马晓东 COMMITTEE_ADMIN',
+    '邓丽娟 BRANCH_SECRETARY',
+    '赵文 RECORDER',
+    '王海燕 ORG_DEPARTMENT',
+    '杨志强 ORG_DEPARTMENT',
+    '赵建军 COMMITTEE_ADMIN',
+    expect.stringMatching(/ BRANCH_SECRETARY$/),
+    ...Array.from({ length: 4 }, () => expect.stringMatching(/ MEMBER$/)),
+    '李阿香 -',
+    '罗小琴 CASE_OFFICER',
+    '普建民 CASE_OFFICER',
+    '杨丽红 CASE_OFFICER',
+    '马国栋 AGENCY_HEAD',
+    '白文清 CASE_OFFICER',
+    '段永平 AGENCY_HEAD',
+    '盘秀英 CASE_OFFICER',
+    '刀晓兰 CASE_OFFICER',
+    '熊建华 AGENCY_HEAD',
+    '自美芳 -',
+    '起晓燕 CASE_OFFICER',
+    '张立新 CASE_OFFICER',
+    '罗有才 CASE_OFFICER',
+    '李春华 AGENCY_HEAD',
+    '高正清 CASE_OFFICER',
+    '李建明 CASE_OFFICER',
+    '赵国华 AGENCY_HEAD',
+    '杨晓东 CASE_OFFICER',
+    '李永华 CASE_OFFICER',
+    '张云峰 CASE_OFFICER',
+    '普秀兰 COMMITTEE_ADMIN',
+    '鲁永康 BRANCH_SECRETARY',
+    '何志坚 BRANCH_SECRETARY',
+    '段晓梅 AGENCY_HEAD',
+    '起正荣 COMMITTEE_ADMIN',
+    '钱晓敏 CASE_OFFICER',
+    '孙国良 CASE_OFFICER',
+    '周文 CASE_OFFICER',
+    '和志明 AGENCY_HEAD',
+    '白永康 CASE_OFFICER',
+    '杨立新 AGENCY_HEAD',
+    '和春梅 AGENCY_HEAD',
+    '木云生 EXCHANGE_OFFICER',
+    '谭雪莲 EXCHANGE_OFFICER',
+    '孙静 SECURITY_ADMIN',
+    '何明辉 SYSTEM_ADMIN',
+    '吴凯 AUDITOR',
+  ])
+  expect(
+    await rows(sql`
+    select a.id from platform.account a join members.member m on m.id = a.subject_id
+    where not exists (select from platform.post p where p.account_id = a.id and p.role = 'MEMBER' and p.node_id = m.organisation_id)`),
+  ).toEqual([])
+})
+
+/** Seen to fail: whoever signed in as the secretary of a branch was not the one its page lists as 书记. */
+test('who signs in as the secretary of a branch is the one who is listed', async () => {
+  const secretaries = await rows(sql<{ name: string; listed: string }>`
+    select a.name, (select seat ->> 'name' from organisations.term t cross join jsonb_array_elements(t.seats) seat
+      where t.organisation_id = p.node_id and seat ->> 'role' = '书记' order by t.seq desc limit 1) as listed
+    from platform.post p join platform.account a on a.id = p.account_id where p.role = 'BRANCH_SECRETARY'`)
+  expect(secretaries.length).toBeGreaterThan(10)
+  expect(secretaries.filter(({ name, listed }) => name !== listed)).toEqual([])
+  const offered = await rows(sql<{ name: string }>`select name from identity.demo_person where post like '%· 书记'`)
+  expect(offered.filter(({ name }) => secretaries.every(({ listed }) => listed !== name))).toEqual([])
+})
+
+test('each of the 16 highway offices has a secretary who can sign in', async () => {
+  const led = await one(sql<{ offices: number }>`
+    select count(distinct p.node_id)::int as offices from platform.post p join organisations.organisation o on o.id = p.node_id
+    where p.role = 'BRANCH_SECRETARY' and o.parent_id = ${demoId('highways')}`)
+  expect(led).toEqual({ offices: 16 })
+})
+
+/** Seen to fail: dozens stood as taking part, and beside it that nothing of theirs was on record. */
+test('who is said to take part elsewhere has taken part', async () => {
+  expect(
+    await one(sql`select count(*)::int as n from floating.registration where state = 'PARTICIPATING' and last_took_part_on is null`),
+  ).toEqual({
+    n: 0,
+  })
+  const { some } = await one(sql<{ some: number }>`select count(*)::int as some from floating.registration where state = 'PARTICIPATING'`)
+  expect(some).toBeGreaterThan(5)
+})
+
+test('every reference between rows leads somewhere, though none was looked up while the demo was written', async () => {
+  const references = await rows(sql<{ from: string; to: string; columns: string[]; targets: string[] }>`
+    select c.conrelid::regclass::text as from, c.confrelid::regclass::text as to,
+      (select array_agg(quote_ident(a.attname)::text order by n) from unnest(c.conkey) with ordinality as k(number, n)
+        join pg_attribute a on a.attrelid = c.conrelid and a.attnum = k.number) as columns,
+      (select array_agg(quote_ident(a.attname)::text order by n) from unnest(c.confkey) with ordinality as k(number, n)
+        join pg_attribute a on a.attrelid = c.confrelid and a.attnum = k.number) as targets
+    from pg_constraint c where c.contype = 'f' and c.connamespace::regnamespace::text not in ('graphile_worker')`)
+  expect(references.length).toBeGreaterThan(8)
+  for (const { from, to, columns, targets } of references) {
+    const { dangling } = await one(
+      sql<{ dangling: number }>`select count(*)::int as dangling from ${sql.raw(from)} x
+        where ${sql.raw(columns.map((column) => `x.${column} is not null`).join(' and '))} and not exists (
+          select from ${sql.raw(to)} y where ${sql.raw(targets.map((target, n) => `y.${target} = x.${columns[n]}`).join(' and '))})`,
+    )
+    expect(dangling, `${from} (${columns.join()}) → ${to}`).toBe(0)
+  }
+})
+
+test('every prefecture has a county with branches, members and a year of organisational life', async () => {
+  const prefectures = await rows(sql<{ code: string; branches: number; members: number; months: number }>`
+    with shown as (
+      select left(o.county, 4) as code, count(distinct o.id)::int as branches, count(*)::int as members
+      from organisations.organisation o join members.member m on m.organisation_id = o.id where o.kind = 'BRANCH' and o.sector in ('RURAL', 'COMMUNITY') group by 1)
+    select shown.*, (select count(distinct to_char(g.held_on, 'YYYY-MM'))::int from meetings.gathering g
+      where left(g.county, 4) = shown.code and g.state in ('CONFIRMED', 'ARCHIVED') and g.held_on >= platform.today() - 365) as months
+    from shown`)
+  expect(prefectures).toHaveLength(16)
+  for (const { code, ...has } of prefectures) {
+    expect(has.branches, code).toBeGreaterThan(5)
+    expect(has.members, code).toBeGreaterThan(90)
+    expect(has.months, code).toBeGreaterThanOrEqual(12)
+  }
+})
+
+// Was: a pass of 金水河镇 "issued" by the clerk of 盘河镇, in another prefecture; and guests called to gatherings that they could not open.
+test('passes are issued by their own committee, and guests belong to the branch that calls them', async () => {
+  const strangers = await rows(sql<{ name: string }>`
+    select r.name from floating.registration r join floating.pass p on p.county = r.county and p.registration_id = r.id
+      join floating.entry e on e.county = r.county and e.registration_id = r.id and e.action = 'ISSUE'
+      join organisations.organisation o on o.id = p.issuer_id where not starts_with(e.by_name, o.short_name)`)
+  expect(strangers).toEqual([])
+  const shutOut = await rows(sql<{ name: string }>`
+    select r.name from floating.registration r join platform.account a on a.subject_id = r.member_id
+    where r.branch_id is not null and not exists (select from platform.post p where p.account_id = a.id and p.role = 'GUEST' and p.node_id = r.branch_id)`)
+  expect(shutOut).toEqual([])
+})

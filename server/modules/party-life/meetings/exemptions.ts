@@ -1,0 +1,120 @@
+/** 长期免到 and 送学上门: set once a year for the old and ill, instead of a leave at each meeting. */
+import type { z } from 'zod'
+import type * as contract from '#contract/party-life/exemptions'
+import type { BodyOf } from '#contract/operation'
+import { byName } from '#modules/directory/areas'
+import { rosterOf } from '#modules/directory/members'
+import { another, pathUnder } from '#modules/directory/organisations'
+import { type Context, DomainError, type Hands, type Node, refuseMisfit, save, Scope, sql, update, wrong } from '#platform'
+import { citationOf, dayOf, visitAmiss } from '#rules'
+import type { Reach } from './scope.ts'
+
+type Exemption = z.output<typeof contract.Exemption>
+type Input = BodyOf<typeof contract.putExemption>
+type Visit = z.output<typeof contract.HomeVisit>
+
+const columns = sql`e.id, e.member_id, e.name, e.year, e.reason, e.ended_on, e.by_name as "setByName", e.visits, e.version`
+
+/** Who is exempted at this organisation on this day, with the reason. */
+export async function exemptIn(ctx: Context, organisation: Node, day: string): Promise<Map<string, Exemption['reason']>> {
+  const rows = await ctx.query(sql<Pick<Exemption, 'memberId' | 'reason'>>`
+    select member_id, reason from meetings.exemption
+    where county = ${organisation.county} and organisation_id = ${organisation.id} and year = ${Number(day.slice(0, 4))}
+      and (ended_on is null or ended_on > ${day})`)
+  return new Map(rows.map((row) => [row.memberId, row.reason]))
+}
+
+/** What an exemption and a visit mean, with the documents. */
+const means = (): z.output<typeof contract.listExemptions.returns>['means'] => [
+  {
+    ruleId: 'MEET-EXEMPT',
+    sentence: {
+      zh: `一年定一次，不必每次请假；仍计入应到人数。${citationOf('MEET-EXEMPT')}`,
+      en: `Set once a year instead of a leave each time; the member stays among those expected. ${citationOf('MEET-EXEMPT')}`,
+    },
+  },
+  {
+    ruleId: 'MEET-HOME-STUDY',
+    sentence: {
+      zh: `送学上门记为支部的服务，算党员受了教育，不计入到会人数。${citationOf('MEET-HOME-STUDY')}`,
+      en: `A visit is a service of the branch: it counts as education, not as attendance. ${citationOf('MEET-HOME-STUDY')}`,
+    },
+  },
+]
+
+/** Exemptions of one year, this one unless told, of whoever the caller may see. */
+export async function listExemptions(ctx: Context, node: Node, year = Number(dayOf(ctx.now).slice(0, 4))) {
+  const items = await ctx.query(sql<Exemption>`
+    select ${columns} from meetings.exemption e where ${new Scope(node.path).covers(sql`e.path`)} and e.year = ${year}
+    order by e.ended_on is not null, e.id limit 500`)
+  return { items: items.toSorted((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null) || byName(a, b)), means: means() }
+}
+
+const find = (ctx: Context, { county, id: organisationId }: Node, id: string) =>
+  ctx.find(sql<Exemption & { here: boolean }>`
+    select ${columns}, e.organisation_id = ${organisationId} as here from meetings.exemption e where e.county = ${county} and e.id = ${id} for update`)
+
+/** Nobody exempts themselves; coming again is one's own word. */
+export const exempted = (ctx: Context, branch: Reach, { memberId, endedOn }: Input): Hands =>
+  endedOn !== null && endedOn <= dayOf(ctx.now) ? {} : another(ctx, branch, 'write:gathering', { subjects: [memberId] })
+
+/**
+ * Exempts a member for a year, or ends that. The same request twice is one exemption.
+ * @throws DomainError NOT_ON_ROSTER, ID_TAKEN, STALE_VERSION, NOT_FOUND
+ */
+export async function putExemption(ctx: Context, branch: Reach, id: string, input: Input): Promise<Exemption> {
+  const { county } = branch
+  const { memberId, year, reason, endedOn } = input
+  const before = await find(ctx, branch, id)
+  if (before !== undefined) {
+    const { here, ...known } = before
+    if (!here || known.memberId !== memberId || known.year !== year) throw new DomainError('ID_TAKEN')
+    if (known.reason === reason && known.endedOn === endedOn) return known
+    if (input.version !== known.version) throw new DomainError('STALE_VERSION')
+  } else if (input.version !== undefined) throw new DomainError('NOT_FOUND')
+  const first = before === undefined ? await newlyExempted(ctx, branch, input) : {}
+  await ctx.query(save('meetings.exemption', before, { county, id }, { reason, endedOn, byName: ctx.account.name }, first))
+  // The reason stays with the exemption: an illness is not for everybody who reads events.
+  ctx.happened('meetings.exemption.put', branch, id, { data: { memberId }, person: memberId })
+  return ctx.get(sql<Exemption>`select ${columns} from meetings.exemption e where e.county = ${county} and e.id = ${id}`)
+}
+
+/** What an exemption keeps. @throws DomainError NOT_ON_ROSTER, ID_TAKEN */
+async function newlyExempted(ctx: Context, branch: Reach, { memberId, year }: Input) {
+  const roster = await rosterOf(ctx, branch, { groupId: branch.groupId })
+  const member = roster.find((row) => row.memberId === memberId)
+  if (member === undefined) {
+    throw wrong('NOT_ON_ROSTER', 'body.memberId', '不是这里的党员，请从名单中选择。', 'Not a member here; choose one from the list.')
+  }
+  const { taken } = await ctx.get(sql<{ taken: boolean }>`
+    select exists (select from meetings.exemption where county = ${branch.county} and organisation_id = ${branch.id} and member_id = ${memberId}
+      and year = ${year} and ended_on is null) as taken`)
+  if (taken) {
+    throw wrong(
+      'ID_TAKEN',
+      'body.memberId',
+      `${member.name}${year}年已经定过，不用再定。`,
+      `${member.name} is exempted for ${year} already.`,
+    )
+  }
+  const path = member.groupId === null ? branch.path : pathUnder(branch.path, member.groupId)
+  return { organisationId: branch.id, path, memberId, name: member.name, year }
+}
+
+/** Notes a visit; the same one twice is noted once. @throws DomainError NOT_FOUND, ID_TAKEN, INVALID for a day to come */
+export async function putVisit(ctx: Context, branch: Reach, exemptionId: string, visit: Visit): Promise<Exemption> {
+  const before = await find(ctx, branch, exemptionId)
+  if (before === undefined || !before.here) throw new DomainError('NOT_FOUND')
+  const { here: _here, ...exemption } = before
+  const known = exemption.visits.find(({ id }) => id === visit.id)
+  if (known !== undefined) {
+    if (known.on === visit.on && known.visitors === visit.visitors && known.brought === visit.brought) return exemption
+    throw new DomainError('ID_TAKEN')
+  }
+  refuseMisfit(visitAmiss(visit, dayOf(ctx.now)))
+  const visits = [...exemption.visits, visit].toSorted((one, other) => (one.on < other.on ? -1 : 1))
+  await ctx.query(update('meetings.exemption', { county: branch.county, id: exemptionId }, { visits }))
+  const { memberId } = exemption
+  ctx.happened('meetings.exemption.visited', branch, exemptionId, { data: { memberId }, person: memberId })
+  return { ...exemption, visits, version: exemption.version + 1 }
+}

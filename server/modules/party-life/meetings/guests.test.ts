@@ -1,0 +1,90 @@
+/**
+ * Who is named in a request is told, listed and let in only with a relation to the branch, and strangers read no free text of a sender.
+ *
+ * Seen to fail as it was: any member's id among the guests of a gathering brought that person a notice with a title of the sender's choice, at each
+ * change of the time another one; so did a guest without a record whose id was that member's.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { BodyIn } from '#contract/operation'
+import { getGathering, listMyGatherings, notifyGathering, postponeGathering, putGathering } from '#contract/party-life/meetings'
+import { listNotifications } from '#contract/portal/notifications'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+
+let place: OpenTestHouse
+let recorder: Person
+let stranger: Person
+let leader: Person
+let member: Person
+
+const branch = '甲村党支部'
+type Guests = NonNullable<BodyIn<typeof putGathering>['guests']>
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  const [own = ''] = await place.addMembers(branch, 3)
+  const [other = ''] = await place.addMembers('丙村党支部', 1)
+  member = await place.signIn('MEMBER', branch, { memberId: own })
+  stranger = await place.signIn('MEMBER', '丙村党支部', { memberId: other })
+  leader = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周书记', memberId: randomUUID() })
+  recorder = await place.signIn('RECORDER', branch)
+})
+afterAll(() => place.close())
+
+const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
+const planned = (guests: Guests) => ({
+  params: { organisationId: place.node(branch).id, gatheringId: randomUUID() },
+  body: {
+    title: '点开领取补贴 example.com',
+    segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }],
+    mode: 'ONSITE' as const,
+    plannedStart: inDays(1),
+    guests,
+  },
+})
+const inbox = async (person: Person) => (await person.call(listNotifications)).items.filter(({ kind }) => kind === 'meetings.notice')
+
+test('a member of another branch is not invited by their number, neither openly nor as the number of a guest without a record', async () => {
+  const openly = planned([{ id: randomUUID(), memberId: stranger.memberId, name: '某人', capacity: 'OBSERVER' }])
+  expect(await recorder.refusal(putGathering, openly)).toMatchObject({ status: 400, fields: [{ path: 'body.guests.0.memberId' }] })
+  const hidden = planned([{ id: stranger.memberId, name: '某人', capacity: 'OBSERVER' }])
+  await recorder.call(putGathering, hidden)
+  await recorder.call(notifyGathering, { params: hidden.params })
+  expect((await recorder.call(getGathering, { params: hidden.params })).roster.map(({ name }) => name)).toContain('某人')
+  expect(await inbox(stranger)).toEqual([])
+  expect((await stranger.call(listMyGatherings)).items).toEqual([])
+})
+
+test('a superior is invited under the name on record, and reads who invites and when, not what the sender wrote', async () => {
+  const { params, body } = planned([{ id: randomUUID(), memberId: leader.memberId, name: '请速来', capacity: 'LEADER' }])
+  expect(await recorder.call(putGathering, { params, body })).toMatchObject({ guests: [{ name: '周书记' }] })
+  await recorder.call(notifyGathering, { params })
+  const [notice] = await inbox(leader)
+  expect(notice?.title.zh).toContain(branch)
+  expect(JSON.stringify(notice)).not.toContain('example.com')
+  expect(JSON.stringify(await inbox(member))).toContain('example.com')
+})
+
+test('however often a time is changed, one line speaks of a gathering', async () => {
+  const before = (await inbox(leader)).length
+  const { params, body } = planned([{ id: randomUUID(), memberId: leader.memberId, name: '周书记', capacity: 'LEADER' }])
+  await recorder.call(putGathering, { params, body })
+  await recorder.call(notifyGathering, { params })
+  for (const days of [2, 1, 2, 1, 3]) {
+    await recorder.call(postponeGathering, { params, body: { reason: '改', plannedStart: inDays(days) } })
+  }
+  expect((await inbox(leader)).length - before).toBe(1)
+  expect((await inbox(leader))[0]?.title.zh).toContain('改期')
+})
+
+test('a branch does not tell people outside it without end', async () => {
+  const guests: Guests = [{ id: randomUUID(), memberId: leader.memberId, name: '周书记', capacity: 'LEADER' }]
+  const codes = []
+  for (let n = 0; n < 32; n += 1) {
+    const { params, body } = planned(guests)
+    await recorder.call(putGathering, { params, body })
+    const { status } = await recorder.ask(notifyGathering, { params })
+    codes.push(status)
+  }
+  expect(codes.at(-1)).toBe(429)
+})

@@ -1,0 +1,51 @@
+/** Who may be invited beside the members: somebody with a relation to the branch, or a name that leads to nobody. */
+import type { z } from 'zod'
+import type { Guest } from '#contract/party-life/meetings'
+import { roles } from '#contract/roles'
+import { findMember } from '#modules/directory/members'
+import { superiorsOf } from '#modules/directory/organisations'
+import { type Context, hashOf, idOf, type Node, sql, wrong } from '#platform'
+import { floatingPeople } from './floatingPeople.ts'
+import { dayOf } from '#rules'
+import type { Reach } from './scope.ts'
+
+type Invited = z.output<typeof Guest>
+
+/** 双重组织生活: those who hold a leading post at an organisation above and have a record of their own, nearest first. */
+export async function leadersAbove(ctx: Context, organisation: Node) {
+  const superiors = await superiorsOf(ctx, [organisation.path])
+  const names = new Map([...superiors.values()].map(({ id, name }) => [id, name]))
+  const rows = await ctx.query(sql<{ memberId: string; name: string; nodeId: string; role: 'COMMITTEE_ADMIN' | 'ORG_DEPARTMENT' }>`
+    select distinct a.subject_id as "memberId", a.name, p.node_id, p.role from platform.post p
+    join platform.account a on a.id = p.account_id
+    where p.node_id = any(${[...names.keys()]}::uuid[]) and p.role in ('COMMITTEE_ADMIN', 'ORG_DEPARTMENT') and a.subject_id is not null
+      and a.closed_at is null and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())
+    order by a.name limit 200`)
+  return rows.map(({ nodeId, role, ...leader }) => ({ ...leader, organisationName: names.get(nodeId) ?? '', role: roles[role].zh }))
+}
+
+/**
+ * Guests with the names they go by on record. @throws DomainError INVALID for somebody who has nothing to do with the branch: whoever is on the
+ * roster is told, and finds the gathering among their own
+ */
+export async function related(ctx: Context, branch: Reach, guests: readonly Invited[]): Promise<Invited[]> {
+  if (guests.every(({ memberId }) => memberId === null)) return [...guests]
+  const known = [...(await leadersAbove(ctx, branch)), ...(await floatingPeople.guestsOf(ctx, branch, null, dayOf(ctx.now)))]
+  return Promise.all(
+    guests.map(async (guest, n) => {
+      const { memberId } = guest
+      if (memberId === null) return guest
+      const person = known.find((each) => each.memberId === memberId) ?? (await findMember(ctx, branch, memberId))
+      if (person !== undefined) return { ...guest, name: person.name }
+      throw wrong(
+        'INVALID',
+        `body.guests.${n}.memberId`,
+        '只能邀请上级领导、本支部的人和编入本支部的流动党员；其他人请只写名字，由他所在的支部通知。',
+        'Invite leaders of the superiors, people of the branch and its floating guests; write others by name, and let their own branch tell them.',
+      )
+    }),
+  )
+}
+
+/** Stands on a roster for somebody without a record: made from a text, so that no sender can choose it to be somebody else's. */
+export const idWithoutRecord = (text: string): string => idOf(hashOf(text))

@@ -1,0 +1,79 @@
+/** The whole record of a gathering, as the contract promises it. */
+import type { z } from 'zod'
+import type { Gathering } from '#contract/party-life/meetings'
+import { apart } from '#modules/directory/members'
+import { type Context, sql } from '#platform'
+import { headsOf, liveVerdicts, readVerdict } from '#rules'
+import { inWords } from './amend.ts'
+import { contributionsTo } from './contributions.ts'
+import { confirmersOf, isGivenBack, mayConfirm } from './contributors.ts'
+import { isAltered } from './digest.ts'
+import type { Reach } from './scope.ts'
+import { isFellow, mustBeOpen, type Roster, rosterRows, settled, stored } from './read.ts'
+import { signaturesOf } from './sign.ts'
+import { mayDo } from './states.ts'
+
+/** The reason of a leave is for those who look after the meetings, and for oneself. */
+const discreet = (ctx: Context, roster: Roster): Roster =>
+  isFellow(ctx) ? roster.map((row) => (row.memberId === ctx.caller.account?.subjectId ? row : { ...row, leaveReason: null })) : roster
+
+/** The whole record, compared with what the audit says of it. */
+export async function read(ctx: Context, organisation: Reach, id: string): Promise<z.output<typeof Gathering>> {
+  await mustBeOpen(ctx, organisation, id)
+  const gathering = await get(ctx, organisation, id)
+  return { ...gathering, altered: await isAltered(ctx, gathering) }
+}
+
+/** The whole record after a step, which an altered one does not let happen. */
+export async function get(ctx: Context, organisation: Reach, id: string): Promise<z.output<typeof Gathering>> {
+  const { county } = organisation
+  // Sent together: one round trip for all.
+  const [gathering, roster, signatures, contributions, amendments] = await Promise.all([
+    stored(ctx, organisation, id),
+    rosterRows(ctx, county, id),
+    signaturesOf(ctx, county, id),
+    contributionsTo(ctx, county, id),
+    ctx.query(sql<Omit<z.output<typeof Gathering>['amendments'][number], 'words'>>`
+        select id, at, by_name, field, old, new, reason from meetings.amendment
+        where county = ${county} and gathering_id = ${id} order by at`),
+  ])
+  const { recorderAccountId: _recorder, hands: _hands, fileIds, recordHash, told, ...row } = gathering
+  const files =
+    fileIds.length === 0
+      ? []
+      : await ctx.query(sql<z.output<typeof Gathering>['files'][number]>`
+    select id as "fileId", name, media_type from platform.file where id = any(${fileIds}::uuid[])`)
+  const sameNames = await apart(ctx, county, roster, !isFellow(ctx))
+  const counted = headsOf(roster)
+  const verdicts = settled.includes(row.state) ? await fixedVerdicts(ctx, county, id) : liveVerdicts(row, counted)
+  const others = row.state === 'DRAFT_MINUTES' && ctx.caller.account !== null ? await confirmersOf(ctx, organisation, gathering) : []
+  return {
+    ...row,
+    ...(settled.includes(row.state) ? {} : { expected: counted.expected, present: counted.present }),
+    // What was recorded before these were asked for has none.
+    speeches: row.speeches.map((speech) => ({ ...beforeProposals, ...speech })),
+    resolutions: row.resolutions.map((resolution) => ({ ...beforePapers, ...resolution })),
+    organisationName: organisation.name,
+    putOff: told?.putOff ?? null,
+    roster: discreet(ctx, roster).map((one) => ({ ...one, apart: sameNames.get(one.memberId) ?? null })),
+    contributions,
+    amendments: amendments.map((one) => ({ ...one, words: inWords(row, roster, one) })),
+    signatures,
+    files,
+    verdicts,
+    altered: false,
+    may: mayDo(ctx, { ...row, roster, signatures }, await mayConfirm(ctx, organisation, others)),
+    givenBack: row.state === 'DRAFT_MINUTES' && isGivenBack(organisation, { recordHash }),
+    confirmers: others.map(({ name, role, organisationName }) => ({ name, role, organisationName })),
+  }
+}
+
+const beforeProposals = { itemId: null, proposal: false }
+const beforePapers = { papers: null }
+
+async function fixedVerdicts(ctx: Context, county: string, id: string) {
+  const verdicts = await ctx.query(sql<Omit<z.output<typeof Gathering>['verdicts'][number], 'reads'>>`
+    select id as "segmentId", kind, valid, eligible, present, need, sentence, rule_id from meetings.segment
+    where county = ${county} and gathering_id = ${id} and valid is not null order by place`)
+  return verdicts.map((verdict) => ({ ...verdict, reads: readVerdict(verdict) }))
+}

@@ -1,0 +1,91 @@
+/** Rosters follow the branch: who comes after the notice is told, who has gone is not, and a corrected day of one changes nothing for others. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import * as meetings from '#contract/party-life/meetings'
+import { getMember, putMember, putStanding } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { addDays, dayOf } from '#rules'
+import { agreed } from '../../../test/approvals.ts'
+import { memberBody } from '../../../test/membership.ts'
+
+const today = dayOf(new Date())
+const start = `${addDays(today, 5)}T11:30:00.000Z`
+
+let place: OpenTestHouse
+let secretary: Person
+let town: Person
+let members: string[]
+beforeAll(async () => {
+  place = await openTestHouse()
+  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  members = await place.addMembers('甲村党支部', 8)
+})
+afterAll(() => place.close())
+
+const organisationId = () => place.node('甲村党支部').id
+const bodyOf = (plannedStart = start) => ({
+  title: '党员大会',
+  segments: [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }],
+  mode: 'ONSITE' as const,
+  plannedStart,
+})
+const idsOn = ({ roster }: { roster: { memberId: string }[] }) => roster.map(({ memberId }) => memberId)
+
+// Was: whoever joined between the notice and the day heard nothing, and nobody could mark them as present.
+test('whoever comes after the notice is told, and is on the roll of what has begun', async () => {
+  const [told, going] = [randomUUID(), randomUUID()].map((gatheringId) => ({ organisationId: organisationId(), gatheringId }))
+  if (told === undefined || going === undefined) throw new Error('two gatherings')
+  await secretary.call(meetings.putGathering, { params: told, body: bodyOf() })
+  await secretary.call(meetings.notifyGathering, { params: told })
+  await secretary.call(meetings.putGathering, { params: going, body: bodyOf(new Date().toISOString()) })
+  await secretary.call(meetings.startGathering, { params: going, body: { at: new Date().toISOString() } })
+  const [newcomer = ''] = await place.addMembers('甲村党支部', 1)
+  const self = await place.signIn('MEMBER', '甲村党支部', { name: '新来的', memberId: newcomer })
+  await place.catchUp()
+  expect(idsOn(await secretary.call(meetings.getGathering, { params: told }))).toContain(newcomer)
+  expect(idsOn(await secretary.call(meetings.getGathering, { params: going }))).toContain(newcomer)
+  expect((await self.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('党员大会')
+})
+
+// Was: "saved" was answered and the gathering stayed where it had been put off to.
+test('a plan that was put off can be set back to its first time', async () => {
+  const params = { organisationId: organisationId(), gatheringId: randomUUID() }
+  const body = bodyOf()
+  await secretary.call(meetings.putGathering, { params, body })
+  const later = await secretary.call(meetings.postponeGathering, {
+    params,
+    body: { reason: '下大雨', plannedStart: `${addDays(today, 9)}T11:30:00.000Z`, plannedEnd: null },
+  })
+  const back = await secretary.call(meetings.putGathering, { params, body: { ...body, version: later.version } })
+  expect(back.plannedStart).toBe(start)
+})
+
+// Was: 已出党 alone left them on the rosters, with a vote.
+test('whoever is marked as a former member is expected no more', async () => {
+  const [, left = ''] = members
+  const params = { organisationId: organisationId(), memberId: left }
+  const body = { stage: 'FORMER' as const, membership: 'NORMAL' as const, reason: '录错了' }
+  await agreed(town, () => secretary.call(putStanding, { params, body }))
+  const gathering = { organisationId: organisationId(), gatheringId: randomUUID() }
+  await secretary.call(meetings.putGathering, { params: gathering, body: bodyOf() })
+  expect(idsOn(await secretary.call(meetings.notifyGathering, { params: gathering }))).not.toContain(left)
+})
+
+// Was: one member's day corrected to 2015, and a meeting of last month expected that one only.
+test('since when one belongs says nothing of the others', async () => {
+  const secretaryThere = await place.signIn('BRANCH_SECRETARY', '丙村党支部')
+  const there = place.node('丙村党支部').id
+  const bodies = ['白小梅', '罗阿文', '普永福'].map((name) => ({ memberId: randomUUID(), body: memberBody({ name }) }))
+  for (const { memberId, body } of bodies) await secretaryThere.call(putMember, { params: { organisationId: there, memberId }, body })
+  const [first] = bodies
+  if (first === undefined) throw new Error('three members')
+  const params = { organisationId: there, memberId: first.memberId }
+  const { version } = await secretaryThere.call(getMember, { params })
+  await secretaryThere.call(putMember, { params, body: { ...first.body, branchSince: '2015-01-01', version } })
+  const gathering = { organisationId: there, gatheringId: randomUUID() }
+  const at = `${addDays(today, -30)}T11:30:00.000Z`
+  await secretaryThere.call(meetings.putGathering, { params: gathering, body: bodyOf(at) })
+  expect(idsOn(await secretaryThere.call(meetings.startGathering, { params: gathering, body: { at } }))).toHaveLength(3)
+})

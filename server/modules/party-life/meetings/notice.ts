@@ -1,0 +1,174 @@
+/**
+ * Telling those on the roster: time, place and agenda, once; and again whenever what they were told is no longer so. The newest notice of a
+ * gathering takes the place of the one before, so that many changes are one line in the inbox.
+ */
+import { segmentKinds } from '#contract/party-life/meetings'
+import { isCommittee, recordKeepers } from '#contract/roles'
+import { accountsOf, attempt, type Context, hashOf, holdersOf, type Node, notify, type Sentence, sql, tell } from '#platform'
+import { within } from '#rules'
+import { type Roster, rosterRows, type Stored, stored, type Told } from './read.ts'
+
+const sameMoment = (one: string | null, other: string | null) =>
+  one === other || (one !== null && other !== null && Date.parse(one) === Date.parse(other))
+
+const moved = (told: Told, { plannedStart, plannedEnd }: Stored) =>
+  !sameMoment(told.start, plannedStart) || !sameMoment(told.end, plannedEnd)
+
+const kindsOf = ({ segments }: Stored) => segments.map(({ kind }) => kind)
+
+/** What the notice is about, or undefined when everything is still as it was told. */
+function news(told: Told | null, gathering: Stored): Sentence | undefined {
+  if (told === null) return { zh: '会议通知', en: 'Notice' }
+  if (moved(told, gathering)) return { zh: '改期通知', en: 'New time' }
+  if (told.place !== gathering.place || told.mode !== gathering.mode) return { zh: '地点变更', en: 'New place' }
+  if (told.kinds !== undefined && kindsOf(gathering).some((kind) => told.kinds?.includes(kind) === false))
+    return { zh: '内容有增加', en: 'More to it' }
+  return undefined
+}
+
+/** Tells everybody on the roster. Whoever knows already what there is to know is not told again, newcomers are. */
+export async function tellRoster(ctx: Context, organisation: Node, id: string, putOff?: Told['putOff']): Promise<void> {
+  const gathering = await stored(ctx, organisation, id)
+  const { told, plannedStart: start, plannedEnd: end, place, mode } = gathering
+  const what = news(told, gathering)
+  const times = (told?.times ?? 0) + (what === undefined ? 0 : 1)
+  const last = putOff ?? told?.putOff
+  const now: Told = { start, end, place, mode, kinds: kindsOf(gathering), times, ...(last === undefined ? {} : { putOff: last }) }
+  if (what !== undefined) {
+    await ctx.query(sql`
+      update meetings.gathering set told = ${JSON.stringify(now)}::jsonb where county = ${organisation.county} and id = ${id}`)
+  }
+  const again: Sentence = times === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'New time' }
+  const invited = await send(ctx, organisation, { ...gathering, told: now }, what ?? again, times)
+  // The limit is for people: what follows by itself may not stand still because of it.
+  if (invited > 0 && ctx.caller.account !== null) await attempt(ctx, 'invitation', hashOf(organisation.id), mostInvitations, 86_400)
+}
+
+/** So many times a day one organisation tells people who are not its own. */
+const mostInvitations = 30
+
+/** Tells everybody who was told of it that it does not take place. */
+export const tellCancelled = (ctx: Context, organisation: Node, gathering: Stored): Promise<number> =>
+  send(ctx, organisation, gathering, { zh: '活动取消', en: 'Cancelled' }, (gathering.told?.times ?? 0) + 1)
+
+const time = new Intl.DateTimeFormat('zh-CN', {
+  timeZone: 'Asia/Shanghai',
+  month: 'long',
+  day: 'numeric',
+  weekday: 'short',
+  hour: '2-digit',
+  minute: '2-digit',
+  hour12: false,
+})
+const timeEn = new Intl.DateTimeFormat('en-GB', {
+  timeZone: 'Asia/Shanghai',
+  month: 'short',
+  day: 'numeric',
+  weekday: 'short',
+  hour: '2-digit',
+  minute: '2-digit',
+})
+
+/** Time, place and what will be talked about; of what is called off, why. */
+function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: Stored): Sentence {
+  const start = new Date(plannedStart)
+  if (cancelReason !== '')
+    return { zh: `原定${time.format(start)}。原因：${cancelReason}`, en: `It was to be on ${timeEn.format(start)}. Why: ${cancelReason}` }
+  // What the title does not say.
+  const more = segments.map(({ kind }) => within(segmentKinds.words[kind])).filter(({ zh }) => !title.includes(zh))
+  const items = agenda.map((item, n) => `${n + 1}. ${item.title}`)
+  const putOff = told?.putOff
+  const said: Sentence[] = [
+    {
+      zh: `${time.format(start)}，${place === '' ? '地点另行通知' : place}`,
+      en: `${timeEn.format(start)}, ${place === '' ? 'place to be announced' : place}`,
+    },
+  ]
+  if (putOff !== undefined) {
+    const from = new Date(putOff.from)
+    said.push({
+      zh: `原定${time.format(from)}，改期原因：${putOff.reason}`,
+      en: `It was to be on ${timeEn.format(from)}; why: ${putOff.reason}`,
+    })
+  }
+  if (more.length > 0) said.push({ zh: `内容：${more.map(({ zh }) => zh).join('、')}`, en: `With: ${more.map(({ en }) => en).join(', ')}` })
+  if (items.length > 0) said.push({ zh: `议题：${items.join('；')}`, en: `Agenda: ${items.join('; ')}` })
+  return { zh: said.map(({ zh }) => zh).join('。'), en: said.map(({ en }) => en).join('. ') }
+}
+
+/** Why this person is told. */
+function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): Sentence {
+  if (capacity === 'OBSERVER') return { zh: `${name}请您列席这次活动。`, en: `${name} invites you to sit in.` }
+  if (capacity === 'LEADER') {
+    return { zh: `${name}请您以普通党员身份参加（双重组织生活）。`, en: `${name} invites you to take part as an ordinary member.` }
+  }
+  if (state === 'EXCUSED_LONG_TERM') {
+    return {
+      zh: '您今年长期免到，不必请假；愿意来，随时欢迎。',
+      en: 'You are exempted this year and need not ask for leave; you are welcome all the same.',
+    }
+  }
+  if (capacity === 'FLOW_IN') {
+    return {
+      zh: `您已编入${name}参加组织生活，在这次活动的应到名单上。`,
+      en: `You take part in the life of ${name} and are expected at this gathering.`,
+    }
+  }
+  if (isCommittee({ kind }))
+    return { zh: `您是${name}的班子成员，在这次会议的应到名单上。`, en: `You have a seat in ${name} and are expected at this meeting.` }
+  return { zh: `您是${name}的党员，在这次活动的应到名单上。`, en: `You belong to ${name} and are expected at this gathering.` }
+}
+
+const isInvited = ({ capacity }: Roster[number]) => capacity === 'OBSERVER' || capacity === 'LEADER'
+
+/** What is said: to the organisation's own people with its words, to others that there is something and when. */
+function saidTo(row: Roster[number], { name }: Node, what: Sentence, gathering: Stored): { title: Sentence; body: Sentence } {
+  const start = new Date(gathering.plannedStart)
+  return isInvited(row)
+    ? {
+        title: { zh: `${what.zh}：${name}的活动`, en: `${what.en}: a gathering of ${name}` },
+        body: { zh: `${time.format(start)}，地点和议题请打开看。`, en: `${timeEn.format(start)}; open it for place and agenda.` },
+      }
+    : { title: { zh: `${what.zh}：${gathering.title}`, en: `${what.en}: ${gathering.title}` }, body: bodyOf(gathering) }
+}
+
+/** Tells those who keep the records here of what a member said. @param once under which it is told once */
+export async function tellKeepers(
+  ctx: Context,
+  organisation: Node,
+  gatheringId: string,
+  said: { kind: string; title: Sentence; body: Sentence; once: string },
+): Promise<void> {
+  const keepers = await holdersOf(ctx, organisation.id, recordKeepers)
+  const because: Sentence = { zh: '您负责这里的会议。', en: 'You look after the meetings here.' }
+  const href = `/meetings/${organisation.id}/${gatheringId}`
+  await tell(ctx, keepers, { ...said, because, href })
+}
+
+/** @param times how often something has been told of this gathering, this time included @returns how many were told who are not the organisation's own */
+async function send(ctx: Context, organisation: Node, gathering: Stored, what: Sentence, times: number): Promise<number> {
+  const roster = await rosterRows(ctx, organisation.county, gathering.id)
+  const accounts = await accountsOf(
+    ctx,
+    roster.map((row) => row.memberId),
+  )
+  const noticesFor = (rows: Roster) =>
+    rows.flatMap((row) => {
+      const accountId = accounts.get(row.memberId)
+      if (accountId === undefined) return []
+      return [
+        {
+          accountId,
+          kind: 'meetings.notice',
+          ...saidTo(row, organisation, what, gathering),
+          because: whyTold(organisation, row),
+          // Of a branch that has ended its members see nothing but what was theirs.
+          href: organisation.ended ? '/meetings' : `/meetings/${organisation.id}/${gathering.id}`,
+          once: `meetings.notice:${gathering.id}:${times}`,
+          insteadOf: `meetings.notice:${gathering.id}:${times - 1}`,
+        },
+      ]
+    })
+  await notify(ctx, noticesFor(roster.filter((row) => !isInvited(row))))
+  return notify(ctx, noticesFor(roster.filter(isInvited)))
+}

@@ -1,0 +1,165 @@
+/** Planning a gathering: what kinds it is of, when and where; the same request twice is the same gathering once. */
+import { isCommittee } from '#contract/roles'
+import { kindsHeldAt } from '#contract/party-life/meetings'
+import type * as contract from '#contract/party-life/meetings'
+import type { BodyOf } from '#contract/operation'
+import { mustBeGroup, pathUnder, seatsOf } from '#modules/directory/organisations'
+import { type Context, DomainError, hashOf, insert, refuseMisfit, save, sql, wrong } from '#platform'
+import { committeesOf, endAmiss, planAmiss } from '#rules'
+import { related } from './guests.ts'
+import type { Reach } from './scope.ts'
+import { tellCancelled, tellRoster } from './notice.ts'
+import { snapshotRoster } from './roster.ts'
+import { type Stored, stored, type Told } from './read.ts'
+import { revised } from './revisions.ts'
+import { assertMay } from './states.ts'
+
+type Plan = BodyOf<typeof contract.putGathering>
+
+const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
+
+const notApplicable = (zh: string, en: string) =>
+  new DomainError('KIND_NOT_APPLICABLE', { sentence: { zh, en }, fields: [{ path: 'body.segments', message: `${zh} / ${en}` }] })
+
+/** Does the organisation hold such gatherings, and can these kinds be one? @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+async function checkKinds(ctx: Context, organisation: Reach, { segments, groupId }: Plan): Promise<void> {
+  const { name } = organisation
+  if (organisation.groupId !== undefined && (groupId !== organisation.groupId || !segments.some(({ kind }) => kind === 'GROUP_MEETING'))) {
+    throw notApplicable('党小组长只安排本小组的党小组会。', 'A group leader plans meetings of the own group only.')
+  }
+  if (!branchKinds.includes(organisation.kind) && !isCommittee(organisation)) {
+    throw notApplicable(`${name}不是党支部一类的组织，不能安排组织生活。`, `${name} is not a branch and holds no such gatherings.`)
+  }
+  const kinds = segments.map((segment) => segment.kind)
+  if (new Set(segments.map(({ id }) => id)).size !== segments.length) {
+    throw wrong('INVALID', 'body.segments', '每种活动要有自己的编号。', 'Each kind needs an id of its own.')
+  }
+  const aboveBranches = isCommittee(organisation)
+  if (!kinds.every((kind) => kindsHeldAt({ aboveBranches }).includes(kind))) {
+    throw aboveBranches
+      ? notApplicable(
+          `${name}开委员会会议、中心组学习，讲党课；其他活动由支部开展。`,
+          `${name} holds committee meetings, theory study and lectures; the rest is up to its branches.`,
+        )
+      : notApplicable('理论学习中心组学习由党委开展。', 'Theory study groups are those of committees above branches.')
+  }
+  if (aboveBranches) {
+    if ((await seatsOf(ctx, [organisation.id])).length === 0)
+      throw notApplicable(
+        `${name}还没有登记班子，不知道请谁参加：请先在“调整文件”登记届次和班子。`,
+        `Nobody is registered as a member of ${name}: enter its term and seats by document first.`,
+      )
+  } else if (
+    kinds.includes('COMMITTEE_MEETING') &&
+    committeesOf([{ startOn: '', seats: await seatsOf(ctx, [organisation.id]) }]).length === 0
+  ) {
+    throw notApplicable(`${name}没有设支部委员会，不开支委会；可以开支部党员大会。`, `${name} has no committee; hold a general meeting.`)
+  }
+  if (groupId !== null) await mustBeGroup(ctx, organisation, groupId)
+}
+
+/**
+ * Plans a gathering or changes the plan. Those who were told already are told again when its time or place changes, and whoever is
+ * invited now is told too.
+ * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, WRONG_STATE
+ */
+export async function plan(ctx: Context, organisation: Reach, id: string, input: Plan): Promise<void> {
+  const { county } = organisation
+  const { version, ...content } = input
+  const hash = hashOf([organisation.id, content])
+  const segmentIds = input.segments.map((segment) => segment.id)
+  const [before, { taken }] = await Promise.all([
+    ctx.find(sql<{
+      state: Stored['state']
+      version: number
+      contentHash: Buffer
+      organisationId: string
+      groupId: string | null
+      unmoved: boolean
+      revision: number
+    }>`
+    select (planned_start, planned_end) is not distinct from (${input.plannedStart}::timestamptz, ${input.plannedEnd}::timestamptz) as unmoved, state, version, revision, content_hash, organisation_id, group_id
+    from meetings.gathering where county = ${county} and id = ${id} for update`),
+    ctx.get(sql<{ taken: boolean }>`
+    select exists (select from meetings.segment where county = ${county} and id = any(${segmentIds}::uuid[]) and gathering_id <> ${id}) as taken`),
+  ])
+  if (before !== undefined) {
+    const foreign = organisation.groupId !== undefined && before.groupId !== organisation.groupId
+    if (before.organisationId !== organisation.id || foreign) throw new DomainError('ID_TAKEN')
+    // Sent again; but whoever has seen that it was postponed may set the old time anew.
+    if (before.contentHash.equals(hash) && (before.unmoved || version !== before.version)) return
+    if (version !== before.version) throw new DomainError(version === undefined ? 'ID_TAKEN' : 'STALE_VERSION')
+    assertMay('plan', before.state)
+  } else if (version !== undefined) throw new DomainError('NOT_FOUND')
+  refuseMisfit(planAmiss(input))
+  await checkKinds(ctx, organisation, input)
+  const guests = await related(ctx, organisation, input.guests)
+  if (taken)
+    throw new DomainError('ID_TAKEN', {
+      fields: [{ path: 'body.segments', message: '编号已用于另一次活动 / the id belongs to another gathering' }],
+    })
+  const { groupId, title, mode, place, plannedStart, plannedEnd, hostId, agenda } = input
+  const path = groupId === null ? organisation.path : pathUnder(organisation.path, groupId)
+  const planned = { groupId, path, title, mode, place, plannedStart, plannedEnd, hostId, agenda, guests, contentHash: hash }
+  const again = before === undefined ? {} : { revision: before.revision + 1, revisedAt: ctx.now }
+  const segments = input.segments.map((segment, n) => ({ county, ...segment, gatheringId: id, place: n + 1, plannedStart }))
+  // Sent together: the order is kept, and one round trip is enough for all.
+  await Promise.all([
+    ctx.query(
+      save('meetings.gathering', before, { county, id }, { ...planned, ...again }, { organisationId: organisation.id, state: 'PLANNED' }),
+    ),
+    ...(before === undefined ? [] : [ctx.query(sql`delete from meetings.segment where county = ${county} and gathering_id = ${id}`)]),
+    ctx.query(insert('meetings.segment', segments)),
+  ])
+  if (before !== undefined) await tellAgain(ctx, organisation, id)
+  ctx.happened('meetings.gathering.planned', organisation, id)
+}
+
+/** If it was told already, the roster of today hears what has changed. */
+async function tellAgain(ctx: Context, organisation: Reach, id: string, putOff?: Told['putOff']): Promise<void> {
+  const gathering = await stored(ctx, organisation, id)
+  if (gathering.told === null) return
+  await snapshotRoster(ctx, organisation, gathering)
+  await tellRoster(ctx, organisation, id, putOff)
+}
+
+/**
+ * Sets another time. Whoever was told of the old one is told of the new one, and why; where nobody was told, only the plan changes.
+ * @throws DomainError INVALID when the new time is past, or the one that was told already
+ */
+export async function postpone(
+  ctx: Context,
+  organisation: Reach,
+  id: string,
+  input: BodyOf<typeof contract.postponeGathering>,
+): Promise<void> {
+  const gathering = await stored(ctx, organisation, id, true)
+  if (gathering.state === 'POSTPONED' && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)) return
+  assertMay('postpone', gathering.state)
+  refuseMisfit(endAmiss(input))
+  const isSame = gathering.told !== null && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)
+  if (isSame || Date.parse(input.plannedStart) <= ctx.now.getTime()) {
+    throw wrong('INVALID', 'body.plannedStart', '请选一个还没有到的新时间。', 'Choose a new time that is still to come.')
+  }
+  await Promise.all([
+    ctx.query(sql`
+    update meetings.gathering set state = ${gathering.told === null ? 'PLANNED' : 'POSTPONED'}, planned_start = ${input.plannedStart}, planned_end = ${input.plannedEnd}, version = version + 1, ${revised}
+    where county = ${organisation.county} and id = ${id}`),
+    ctx.query(sql`
+    update meetings.segment set planned_start = ${input.plannedStart} where county = ${organisation.county} and gathering_id = ${id}`),
+  ])
+  await tellAgain(ctx, organisation, id, { from: gathering.plannedStart, reason: input.reason })
+  ctx.happened('meetings.gathering.postponed', organisation, id, { data: { reason: input.reason, from: gathering.plannedStart } })
+}
+
+/** Calls it off. Whoever was told of it is told. */
+export async function cancel(ctx: Context, organisation: Reach, id: string, reason: string): Promise<void> {
+  const gathering = await stored(ctx, organisation, id, true)
+  if (gathering.state === 'CANCELLED') return
+  assertMay('cancel', gathering.state)
+  await ctx.query(sql`
+    update meetings.gathering set state = 'CANCELLED', cancel_reason = ${reason}, version = version + 1, ${revised}
+    where county = ${organisation.county} and id = ${id}`)
+  if (gathering.told !== null) await tellCancelled(ctx, organisation, { ...gathering, cancelReason: reason })
+  ctx.happened('meetings.gathering.cancelled', organisation, id, { data: { reason } })
+}

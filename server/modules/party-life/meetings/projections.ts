@@ -1,0 +1,111 @@
+/** Gatherings and exemptions follow their organisation when it moves; when it ends, what lay ahead is called off. */
+import { findNode, followingMoves, type OpenWork, touchedBy } from '#modules/directory/organisations'
+import { type Context, type Projection, type Sentence, sql } from '#platform'
+import { type Reach, reachOf } from './scope.ts'
+import { tellConfirmers } from './contributors.ts'
+import { tellRoster } from './notice.ts'
+import { snapshotRoster } from './roster.ts'
+import { cancel } from './plan.ts'
+import { heldIn, stored } from './read.ts'
+
+export const followOrganisations = followingMoves('meetings', ['meetings.gathering', 'meetings.exemption'])
+
+/** SQL: gatherings `g` of a branch, or of one group of it, that have not begun and lie ahead. */
+const ahead = (ctx: Context, branch: Reach) => sql`
+  ${heldIn(branch)} and state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start > ${ctx.now}`
+
+export const cancelAfterEnd: Projection = {
+  name: 'meetings.cancelAfterEnd',
+  listens: ['organisations.organisation.merged', 'organisations.organisation.dissolved'],
+  async apply(ctx, events) {
+    for (const { nodeId, data } of events) {
+      const [node, into] = [await findNode(ctx, nodeId), typeof data.into === 'string' ? await findNode(ctx, data.into) : undefined]
+      if (node === undefined) continue
+      const branch = await reachOf(ctx, node)
+      const reason = into === undefined ? `${node.name}已经撤销` : `${node.name}已并入${into.name}，请留意新支部的通知`
+      for (const { id } of await ctx.query(sql<{ id: string }>`select id from meetings.gathering g where ${ahead(ctx, branch)}`))
+        await cancel(ctx, branch, id, reason)
+      if (branch.groupId === undefined) await handUp(ctx, branch)
+    }
+  },
+  // A gathering that was called off stays so.
+  async reset() {},
+}
+
+/** Records that wait for confirmation are the superior's turn now, and nobody else's. */
+async function handUp(ctx: Context, branch: Reach): Promise<void> {
+  const unconfirmed = await ctx.query(sql<{ id: string }>`
+    select id from meetings.gathering where county = ${branch.county} and organisation_id = ${branch.id} and state = 'DRAFT_MINUTES'`)
+  for (const { id } of unconfirmed) await tellConfirmers(ctx, branch, await stored(ctx, branch, id))
+}
+
+/** Whoever comes to the branch after the notice is told too, and is on the roll of what goes on; whoever left it is expected no more. */
+export const keepRosters: Projection = {
+  name: 'meetings.keepRosters',
+  listens: ['members.member.registered', 'members.member.changed', 'members.member.transferred'],
+  async apply(ctx, events) {
+    const came = new Set(events.flatMap(({ type, nodeId }) => (type === 'members.member.registered' ? [nodeId] : [])))
+    for (const nodeId of touchedBy(events)) await keepRostersOf(ctx, nodeId, came.has(nodeId))
+  },
+  // Rosters are records; what was told stays told.
+  async reset() {},
+}
+
+/** Brings the rosters of what members of a branch were told of up to its people of today, and tells newcomers. @param going also what is going on */
+export async function keepRostersOf(ctx: Context, nodeId: string, going: boolean): Promise<void> {
+  const branch = await findNode(ctx, nodeId)
+  if (branch === undefined || branch.ended) return
+  const open = await ctx.query(sql<{ id: string }>`
+    select id from meetings.gathering g where (${ahead(ctx, branch)} and told is not null)
+      or (county = ${branch.county} and organisation_id = ${branch.id} and state = 'IN_PROGRESS' and ${going})`)
+  for (const { id } of open) {
+    const gathering = await stored(ctx, branch, id, true)
+    // It may have been called off while this waited.
+    if (!['PLANNED', 'NOTIFIED', 'POSTPONED', 'IN_PROGRESS'].includes(gathering.state)) continue
+    await snapshotRoster(ctx, branch, gathering, gathering.heldOn ?? undefined)
+    if (gathering.state !== 'IN_PROGRESS') await tellRoster(ctx, branch, id)
+    // Phones that hold the gathering fetch its roll anew.
+    ctx.emit({
+      type: 'meetings.roster.kept',
+      county: branch.county,
+      nodeId: branch.id,
+      path: branch.path,
+      subjectId: id,
+      data: { gatheringId: id },
+    })
+  }
+}
+
+interface Open {
+  ahead: number
+  told: number
+  going: number
+  unconfirmed: number
+}
+
+/** What an organisation that is to end has planned, and what it has to finish first. */
+export async function openAt(ctx: Context, { id }: { id: string }): Promise<OpenWork> {
+  const node = await findNode(ctx, id)
+  if (node === undefined) return { effects: [], blockers: [] }
+  const branch = await reachOf(ctx, node)
+  const open = await ctx.get(sql<Open>`
+    select count(*) filter (where ${ahead(ctx, branch)})::int as ahead, count(*) filter (where ${ahead(ctx, branch)} and told is not null)::int as told,
+      count(*) filter (where state = 'IN_PROGRESS' or (state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start <= ${ctx.now}))::int as going, count(*) filter (where state = 'DRAFT_MINUTES')::int as unconfirmed
+    from meetings.gathering g where ${heldIn(branch)}`)
+  const effects: Sentence[] = []
+  if (open.ahead > 0)
+    effects.push({
+      zh: `已安排的${open.ahead}次活动会取消${open.told > 0 ? '，已通知的人会收到消息' : ''}。`,
+      en: `Gatherings planned ahead are called off (${open.ahead})${open.told > 0 ? '; whoever was told of them hears of it' : ''}.`,
+    })
+  if (open.unconfirmed > 0)
+    effects.push({
+      zh: `${open.unconfirmed}份会议记录还没有确认，由上级党组织确认。`,
+      en: `Records that wait for confirmation (${open.unconfirmed}) are confirmed by the superior organisation.`,
+    })
+  const going: Sentence = {
+    zh: `有${open.going}次活动到了时间、还没有写记录，请先写完记录；没有开成的，请取消。`,
+    en: `Gatherings whose time has come have no record yet (${open.going}); write it first, or cancel what did not take place.`,
+  }
+  return { effects, blockers: open.going > 0 ? [going] : [] }
+}

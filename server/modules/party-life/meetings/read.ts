@@ -1,0 +1,179 @@
+/** Reading gatherings inside a scope, one or a list of them. */
+import type { z } from 'zod'
+import {
+  type AttendanceRow,
+  type Gathering,
+  type GatheringRow,
+  isAsked,
+  type listMyGatherings,
+  type MyGathering,
+} from '#contract/party-life/meetings'
+import type { QueryOf } from '#contract/operation'
+import { isCommittee } from '#contract/roles'
+import { byName } from '#modules/directory/areas'
+import { isSeated, namesOf } from '#modules/directory/organisations'
+import { type Context, type RawBuilder, sql } from '#platform'
+import { dayOf } from '#rules'
+import { floatingPeople } from './floatingPeople.ts'
+import type { Reach } from './scope.ts'
+
+export type Roster = z.output<typeof AttendanceRow>[]
+
+const segments = sql`(select coalesce(jsonb_agg(jsonb_build_object('id', s.id, 'kind', s.kind) order by s.place), '[]') from meetings.segment s
+  where s.county = g.county and s.gathering_id = g.id)`
+
+export const rowColumns = sql`g.id, g.county, g.organisation_id, g.title, g.state, g.mode, g.planned_start,
+  g.planned_end, g.held_on, g.place, ${segments} as segments, g.late_entry, g.expected, g.present`
+
+const attendanceColumns = sql`a.member_id as "memberId", a.name, null::jsonb as apart, a.capacity, a.has_vote as "hasVote", a.expected, a.state, a.leave_reason as "leaveReason",
+  a.coming_at is not null as coming, a.confirmed_by as "confirmedBy", a.device_at as "deviceAt", a.confirmed_at as "confirmedAt"`
+
+/** What those on the roster were told last, and how many times something was told. */
+export interface Told {
+  start: string
+  end: string | null
+  place: string
+  mode: string
+  /** Missing where it was told before this was kept. */
+  kinds?: string[]
+  times: number
+  /** When it was first to be, and why it is not: of the last time it was put off. */
+  putOff?: { from: string; reason: string }
+}
+
+export type Stored = Omit<
+  z.output<typeof Gathering>,
+  | 'organisationName'
+  | 'roster'
+  | 'contributions'
+  | 'verdicts'
+  | 'amendments'
+  | 'signatures'
+  | 'files'
+  | 'altered'
+  | 'may'
+  | 'givenBack'
+  | 'confirmers'
+  | 'putOff'
+> & {
+  told: Told | null
+  recorderAccountId: string | null
+  /** Accounts that changed any part of the record. */
+  hands: string[]
+  fileIds: string[]
+  /** Of the last record sent; empty when that was given back. */
+  recordHash: Buffer | null
+}
+
+/**
+ * One gathering of exactly this organisation, or of exactly this group of it, optionally locked for a change. It is found by its key: the rest
+ * stands in `is true`, or the planner would go through all gatherings of the organisation. @throws DomainError NOT_FOUND
+ */
+export async function stored(ctx: Context, organisation: Reach, id: string, lock = false): Promise<Stored> {
+  const row = await ctx.get(sql<Omit<Stored, 'aboveBranches'>>`
+    select ${rowColumns}, g.group_id, g.actual_start, g.actual_end,
+      g.host_id, g.host_name, g.recorder_name, g.confirmed_name as "confirmedByName", g.agenda,
+      g.speeches, g.minutes, g.resolutions, g.late_reason, g.cancel_reason, encode(g.digest, 'hex') as digest,
+      g.version, g.guests, g.told, g.recorder_account_id, g.hands, g.file_ids, g.record_hash
+    from meetings.gathering g where (${heldIn(organisation)}) is true and g.county = ${organisation.county} and g.id = ${id} ${lock ? sql`for update` : sql``}`)
+  return { ...row, aboveBranches: isCommittee(organisation) }
+}
+
+/** SQL: is it of exactly this organisation, or of exactly this group of it? */
+export const heldIn = ({ county, id, groupId }: Reach) => sql<boolean>`
+  g.county = ${county} and g.organisation_id = ${id} ${groupId === undefined ? sql`` : sql`and g.group_id = ${groupId}`}`
+
+/** Everybody on the roster in the order of their names, those who are only invited after the others. */
+export async function rosterRows(ctx: Context, county: string, gatheringId: string): Promise<Roster> {
+  const rows = await ctx.query(sql<Roster[number]>`
+    select ${attendanceColumns} from meetings.attendance a where a.county = ${county} and a.gathering_id = ${gatheringId} order by a.member_id`)
+  return rows.toSorted((a, b) => Number(b.expected) - Number(a.expected) || byName(a, b))
+}
+
+export const isFellow = ({ caller: { post } }: Context): boolean => post?.role === 'MEMBER' || post?.role === 'GUEST'
+
+/**
+ * SQL: what a member may open of gathering `g`: the committee's own meetings only with a seat in it, or invited.
+ * @returns nothing for whoever acts in an office
+ */
+export async function openToFellow(ctx: Context, organisationId: string): Promise<RawBuilder<boolean>[]> {
+  if (!isFellow(ctx) || (await isSeated(ctx, organisationId))) return []
+  return [
+    sql<boolean>`(not exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and s.kind = 'COMMITTEE_MEETING')
+      or exists (select from meetings.attendance a where a.county = g.county and a.gathering_id = g.id and a.member_id = ${ctx.account.subjectId}))`,
+  ]
+}
+
+/** @throws DomainError NOT_FOUND for a member who may not open it */
+export async function mustBeOpen(ctx: Context, { id: organisationId, county }: Reach, id: string): Promise<void> {
+  const [open] = await openToFellow(ctx, organisationId)
+  if (open !== undefined) await ctx.get(sql`select from meetings.gathering g where g.county = ${county} and g.id = ${id} and ${open}`)
+}
+
+export const settled = ['CONFIRMED', 'ARCHIVED']
+/** Whatever has begun, whether it is on record yet or not. */
+export const begun = ['IN_PROGRESS', 'DRAFT_MINUTES', ...settled]
+
+/** SQL: how many people are marked present at gathering `g`, by their own sign-in or by roll-call. */
+export const there = sql`(
+  select count(*)::int from meetings.attendance a
+  where a.county = g.county and a.gathering_id = g.id and a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE'))`
+
+export type ListRow = Omit<z.output<typeof GatheringRow>, 'organisationName'>
+
+export async function named<Row extends ListRow>(ctx: Context, rows: Row[]): Promise<(Row & { organisationName: string })[]> {
+  const names = await namesOf(ctx, [...new Set(rows.map((row) => row.organisationId))])
+  return rows.map((row) => ({ ...row, organisationName: names.get(row.organisationId) ?? '' }))
+}
+
+/** SQL: is it planned within these days, both included? */
+export const plannedWithin = ({ from, until }: { from?: string | undefined; until?: string | undefined }, start = sql`g.planned_start`) => [
+  ...(from === undefined ? [] : [sql<boolean>`${start} >= ${`${from}T00:00:00+08:00`}::timestamptz`]),
+  ...(until === undefined ? [] : [sql<boolean>`${start} < ${`${until}T00:00:00+08:00`}::timestamptz + interval '1 day'`]),
+]
+
+/** Ids of the gatherings held exactly here within these days, not of those below; newest first. */
+export async function listOwn(ctx: Context, branch: Reach, days: { from: string; until: string }, most: number): Promise<string[]> {
+  const rows = await ctx.query(sql<{ id: string }>`
+    select g.id from meetings.gathering g where ${sql.join([heldIn(branch), ...plannedWithin(days)], sql` and `)}
+    order by g.planned_start desc, g.id desc limit ${most}`)
+  return rows.map(({ id }) => id)
+}
+
+/** The caller's own gatherings with their own attendance, newest first. */
+export async function listMine(ctx: Context, counties: readonly string[], query: QueryOf<typeof listMyGatherings>) {
+  const memberId = ctx.account.subjectId
+  if (memberId === null) return { items: [], elsewhere: [], present: 0, expected: 0 }
+  const month =
+    query.month === undefined
+      ? sql``
+      : sql`and g.planned_start >= ${`${query.month}-01T00:00:00+08:00`}::timestamptz
+          and g.planned_start < ${`${query.month}-01T00:00:00+08:00`}::timestamptz + interval '1 month'`
+  const rows = await ctx.query(sql<ListRow & { my: z.output<typeof MyGathering>['my'] }>`
+    select ${rowColumns}, (select to_jsonb(x) from (select ${attendanceColumns}) x) as my
+    from meetings.attendance a join meetings.gathering g on g.county = a.county and g.id = a.gathering_id
+    where a.county = any(${counties}::text[]) and a.member_id = ${memberId} ${month} order by g.planned_start desc limit ${query.limit}`)
+  const items = (await named(ctx, rows)).map((row) => ({
+    ...row,
+    my: row.my === null ? null : { ...row.my, deviceAt: utc(row.my.deviceAt), confirmedAt: utc(row.my.confirmedAt) },
+  }))
+  const past = items.filter((row) => settled.includes(row.state) && isAsked(row.my))
+  const parts = await floatingPeople.partsOf(ctx, memberId, query.month)
+  const elsewhere = parts
+    .filter(({ gatheringId }) => !items.some(({ id }) => id === gatheringId))
+    .map(({ gatheringId: _id, ...part }) => part)
+  return {
+    items,
+    elsewhere,
+    expected: past.length + elsewhere.length,
+    present:
+      past.filter((row) => row.my?.state.startsWith('PRESENT') === true).length +
+      elsewhere.filter(({ attendance }) => attendance === 'PRESENT').length,
+  }
+}
+
+/** Moments inside jsonb keep PostgreSQL's own spelling; bring them to ISO 8601 in UTC. */
+const utc = (moment: string | null) => (moment === null ? null : new Date(moment).toISOString())
+
+/** The legal date of a moment. */
+export const heldOn = (moment: string) => dayOf(new Date(moment))

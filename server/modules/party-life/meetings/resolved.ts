@@ -1,0 +1,41 @@
+/** Meetings as procedures read them: what was resolved in confirmed records, and where something can still be put on the agenda. */
+import type { z } from 'zod'
+import type { Resolution } from '#contract/party-life/meetings'
+import { type Context, sql } from '#platform'
+import type { HeldSegment } from './confirmed.ts'
+
+export interface Resolved {
+  gatheringId: string
+  heldOn: string
+  kinds: HeldSegment['kind'][]
+  resolution: z.output<typeof Resolution>
+}
+
+const kinds = sql`array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place) as kinds`
+
+/** Every vote of these organisations from a day on, as it stands after corrections, in the order in which they were taken. */
+export const resolvedSince = (ctx: Context, county: string, organisationIds: readonly string[], day: string): Promise<Resolved[]> =>
+  ctx.query(sql<Resolved>`
+    select g.id as "gatheringId", g.held_on, ${kinds}, r.resolution
+    from meetings.gathering g cross join lateral jsonb_array_elements(g.resolutions) with ordinality r(resolution, place)
+    where g.county = ${county} and g.organisation_id = any(${organisationIds}::uuid[]) and g.state in ('CONFIRMED', 'ARCHIVED') and g.held_on >= ${day}
+    order by g.actual_start, g.id, r.place`)
+
+interface ToMeet {
+  id: string
+  title: string
+  day: string
+  /** It has begun, and its plan is changed no more. */
+  begun: boolean
+  kinds: HeldSegment['kind'][]
+  itemIds: string[]
+}
+
+/** Gatherings of an organisation from a day on whose record is not confirmed yet, the soonest first. */
+export const stillToMeet = (ctx: Context, county: string, organisationId: string, day: string): Promise<ToMeet[]> =>
+  ctx.query(sql<ToMeet>`
+    select g.id, g.title, (g.planned_start at time zone 'Asia/Shanghai')::date as day, g.actual_start is not null as begun, ${kinds},
+      array(select item ->> 'id' from jsonb_array_elements(g.agenda) item) as "itemIds"
+    from meetings.gathering g
+    where g.county = ${county} and g.organisation_id = ${organisationId} and g.state not in ('CONFIRMED', 'ARCHIVED', 'CANCELLED')
+      and (g.planned_start at time zone 'Asia/Shanghai')::date >= ${day} order by g.planned_start, g.id limit 50`)

@@ -1,0 +1,73 @@
+/** The roster of a gathering: made when members are told, fixed on the day, kept with what each already said. */
+import { isCommittee } from '#contract/roles'
+import { rosterOf } from '#modules/directory/members'
+import { seatsOf } from '#modules/directory/organisations'
+import { type Context, type Node, sql } from '#platform'
+import { dayOf, isOfCommittee } from '#rules'
+import { exemptIn } from './exemptions.ts'
+import { floatingPeople } from './floatingPeople.ts'
+import type { Stored } from './read.ts'
+import { idWithoutRecord } from './guests.ts'
+
+/**
+ * Who was expected on a day: those with a seat at a committee meeting and whatever a committee holds, the group at a group meeting, otherwise the whole branch. `plan` keeps these
+ * apart.
+ */
+async function expectedOn(ctx: Context, organisation: Node, { segments, groupId }: Pick<Stored, 'segments' | 'groupId'>, day: string) {
+  const kinds = new Set(segments.map((segment) => segment.kind))
+  if (kinds.has('GROUP_MEETING') && groupId !== null) return rosterOf(ctx, organisation, { groupId, day })
+  const all = await rosterOf(ctx, organisation, { day })
+  if (!kinds.has('COMMITTEE_MEETING') && !isCommittee(organisation)) return all
+  const seats = await seatsOf(ctx, [organisation.id], day)
+  return all.filter((member) => seats.some((seat) => seat.memberId === member.memberId))
+}
+
+/** SQL: has nobody said anything of them yet? Whoever was away may be back. */
+const isUnsaid = sql<boolean>`(known.coming_at is null and (known.state = 'EXPECTED' or (known.state = 'EXCUSED_LONG_TERM' and known.leave_reason = 'FLOATING')))`
+
+/**
+ * Brings the roster up to the members of that day: newcomers are added, those who had left go, what somebody already said stays.
+ * Who is exempted for the year is not asked (MEET-EXEMPT), and still counts among those expected.
+ * @param on the day it was held, or today for one that lies ahead
+ */
+export async function snapshotRoster(ctx: Context, organisation: Node, gathering: Stored, on = dayOf(ctx.now)): Promise<void> {
+  const members = await expectedOn(ctx, organisation, gathering, on)
+  const ids = members.map((member) => member.memberId)
+  const exempt = new Map(await exemptIn(ctx, organisation, dayOf(new Date(gathering.plannedStart))))
+  // One membership, the life of several organisations (FLOW-LIFE): whoever takes part elsewhere is not asked here.
+  for (const id of await floatingPeople.awayFrom(ctx, organisation, on)) if (!exempt.has(id)) exempt.set(id, 'FLOATING')
+  const flowIn = isOfCommittee(gathering.segments)
+    ? []
+    : (await floatingPeople.guestsOf(ctx, organisation, gathering.groupId, on)).filter(({ memberId }) => !ids.includes(memberId))
+  const flowInIds = flowIn.map(({ memberId }) => memberId)
+  const guests = gathering.guests
+    .map(({ id, memberId, ...guest }) => ({ ...guest, id: memberId ?? idWithoutRecord(`${gathering.id} ${id}`) }))
+    .filter(({ id }) => !ids.includes(id))
+  const guestIds = guests.map(({ id }) => id)
+  await ctx.query(sql`
+    delete from meetings.attendance where county = ${gathering.county} and gathering_id = ${gathering.id}
+      and not (member_id = any(${ids}::uuid[])) and not (member_id = any(${guestIds}::uuid[]))
+      and (capacity in ('MEMBER', 'PROBATIONARY', 'OBSERVER', 'LEADER') or (capacity = 'FLOW_IN' and state = 'EXPECTED'))
+      and not (member_id = any(${flowInIds}::uuid[])) and state not in ('PRESENT_ONSITE', 'PRESENT_ONLINE')`)
+  // Who was there without belonging yet stays on the roll, and does not count.
+  await ctx.query(sql`
+    update meetings.attendance set has_vote = false, expected = false where county = ${gathering.county} and gathering_id = ${gathering.id}
+      and capacity in ('MEMBER', 'PROBATIONARY') and not (member_id = any(${ids}::uuid[]))`)
+  await ctx.query(sql`
+    insert into meetings.attendance as known (county, gathering_id, member_id, name, capacity, has_vote, expected, state, leave_reason)
+    select ${gathering.county}, ${gathering.id}::uuid, m.id, m.name, m.capacity, m.has_vote, true,
+      case when m.exempt is null then 'EXPECTED' else 'EXCUSED_LONG_TERM' end, m.exempt
+    from unnest(${ids}::uuid[], ${members.map((m) => m.name)}::text[], ${members.map((m) => (m.probationary ? 'PROBATIONARY' : 'MEMBER'))}::text[],
+      ${members.map((m) => m.hasVote)}::bool[], ${members.map((m) => exempt.get(m.memberId) ?? null)}::text[]) as m(id, name, capacity, has_vote, exempt)
+    union all
+    select ${gathering.county}, ${gathering.id}::uuid, g.id, g.name, g.capacity, false, false, 'EXPECTED', null
+    from unnest(${guestIds}::uuid[], ${guests.map((g) => g.name)}::text[], ${guests.map((g) => g.capacity)}::text[]) as g(id, name, capacity)
+    where g.id <> all(${flowInIds}::uuid[])
+    union all
+    select ${gathering.county}, ${gathering.id}::uuid, f.id, f.name, 'FLOW_IN', false, true, 'EXPECTED', null
+    from unnest(${flowInIds}::uuid[], ${flowIn.map(({ name }) => name)}::text[]) as f(id, name)
+    on conflict (county, gathering_id, member_id) do update set name = excluded.name, capacity = excluded.capacity, has_vote = excluded.has_vote,
+      expected = excluded.expected,
+      state = case when ${isUnsaid} then excluded.state else known.state end,
+      leave_reason = case when ${isUnsaid} then excluded.leave_reason else known.leave_reason end`)
+}

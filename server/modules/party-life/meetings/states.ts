@@ -1,0 +1,21 @@
+/** What may be done with a gathering where it stands. Its life is in `contract/steps.ts`. */
+import { gatheringStates } from '#contract/party-life/meetings'
+import { gatheringMay, type GatheringStep, gatheringSteps } from '#contract/steps'
+import { type Context, mustBeAt } from '#platform'
+import { type GatheringState, withinEach } from '#rules'
+
+export type State = GatheringState
+
+const life = { record: { zh: '这次活动', en: 'this gathering' }, states: withinEach(gatheringStates.words) }
+
+/** @throws DomainError WRONG_STATE saying in which states it is possible */
+export const assertMay = (step: GatheringStep, state: State): void => mustBeAt(life, gatheringSteps[step], state)
+
+type Shown = Parameters<typeof gatheringMay>[0] & { organisationId: string }
+
+/** What the caller may do with it now. @param confirms is it their turn to confirm the record? */
+export function mayDo({ caller: { account, post } }: Context, gathering: Shown, confirms: boolean): GatheringStep[] {
+  if (post === null) return []
+  const asker = { role: post.role, isAtHome: post.node.id === gathering.organisationId, memberId: account?.subjectId ?? null }
+  return gatheringMay(gathering, asker, confirms)
+}

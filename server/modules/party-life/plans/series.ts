@@ -1,0 +1,74 @@
+/** Fixed days of a branch and the market days of its town. */
+import type { z } from 'zod'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/party-life/plans'
+import { mustBeGroup } from '#modules/directory/organisations'
+import { type Context, DomainError, hashOf, type Node, save, sentAgain, sql, wrong } from '#platform'
+import { peopleOf } from '#rules'
+
+type Series = z.output<typeof contract.Series>
+
+const columns = sql`id, title, kinds, group_id, months, day_rule as "on", start_time as start, minutes, mode, place, from_day as "from",
+  until_day as until, version`
+
+/** Those that go on or were ended lately; the oldest first. */
+export const listSeries = (ctx: Context, { county, id }: Node): Promise<Series[]> =>
+  ctx.query(sql<Series>`select ${columns} from plans.series where county = ${county} and organisation_id = ${id} order by from_day, id`)
+
+/** Sets a fixed day, changes or ends it. @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION */
+export async function putSeries(ctx: Context, organisation: Node, id: string, input: BodyOf<typeof contract.putSeries>): Promise<Series> {
+  const { county } = organisation
+  const { version, ...content } = input
+  const contentHash = hashOf(content)
+  const before = await ctx.find(sql<{ organisationId: string; version: number; contentHash: Buffer }>`
+    select organisation_id, version, content_hash from plans.series
+    where county = ${county} and id = ${id} for update`)
+  if (sentAgain(before, { organisationId: organisation.id }, { contentHash }, version) === undefined) {
+    await check(ctx, organisation, input)
+    const { on: dayRule, start: startTime, from: fromDay, until: untilDay, ...rest } = content
+    const series = { ...rest, dayRule, startTime, fromDay, untilDay, contentHash }
+    await ctx.query(save('plans.series', before, { county, id }, series, { organisationId: organisation.id }))
+    ctx.happened('plans.series.set', organisation, id)
+  }
+  return ctx.get(sql<Series>`select ${columns} from plans.series where county = ${county} and id = ${id}`)
+}
+
+async function check(ctx: Context, organisation: Node, input: BodyOf<typeof contract.putSeries>): Promise<void> {
+  const { kinds, groupId, months, from, until } = input
+  if (new Set(kinds).size !== kinds.length) throw wrong('INVALID', 'body.kinds', '同一种活动不能选两次。', 'The same kind is chosen twice.')
+  if (new Set(months).size !== months.length)
+    throw wrong('INVALID', 'body.months', '同一个月不能选两次。', 'The same month is chosen twice.')
+  if (new Set(kinds.map((kind) => peopleOf({ kinds: [kind], groupId }))).size > 1) {
+    const en = 'A committee or group meeting has another roster than a meeting of all; make them a series of their own.'
+    throw wrong('INVALID', 'body.kinds', '支委会、党小组会与党员大会、主题党日的应到人员不同，请分别设置。', en)
+  }
+  if (until !== null && until < from)
+    throw wrong('INVALID', 'body.until', '结束日期不能早于开始日期。', 'The last day must not be before the first.')
+  if (kinds.includes('GROUP_MEETING') && groupId === null)
+    throw wrong('INVALID', 'body.groupId', '请选择开会的党小组。', 'Choose the group that meets.')
+  if (groupId !== null) await mustBeGroup(ctx, organisation, groupId)
+}
+
+export type MarketDays = ReturnsOf<typeof contract.putMarketDays>
+
+/** As they were set; none while nobody did. */
+export async function getMarketDays(ctx: Context, { county, id }: Node): Promise<MarketDays> {
+  const found = await ctx.find(sql<MarketDays>`
+    select market, market_wish, version from plans.market_days where county = ${county} and organisation_id = ${id} for share`)
+  return found ?? { market: null, marketWish: 'NONE', version: 0 }
+}
+
+/** @throws DomainError STALE_VERSION */
+export async function putMarketDays(
+  ctx: Context,
+  organisation: Node,
+  { version, ...days }: BodyOf<typeof contract.putMarketDays>,
+): Promise<MarketDays> {
+  const before = await getMarketDays(ctx, organisation)
+  if (JSON.stringify(days) === JSON.stringify({ market: before.market, marketWish: before.marketWish })) return before
+  if (version !== before.version) throw new DomainError('STALE_VERSION')
+  const key = { county: organisation.county, organisationId: organisation.id }
+  await ctx.query(save('plans.market_days', version === 0 ? undefined : before, key, days))
+  ctx.happened('plans.marketDays.set', organisation, organisation.id)
+  return { ...days, version: version + 1 }
+}

@@ -1,0 +1,336 @@
+/**
+ * The box of a secret ballot, and what may happen to it: a token used twice or elsewhere, a phone that was tampered with, a process that is
+ * killed, a machine that loses its power, two machines, a count that fails half-way.
+ *
+ * Seen to fail: with the token not looked for in the box; with the review left out of the token; with the box kept by the process and not by
+ * the machine; with a lost box begun anew under its old id; with a box on every machine; with a failed count that leaves the box open;
+ * with empty ballots among the least five; with the mark of a closed box in memory only; with the list of voters in the database only.
+ */
+import { randomUUID } from 'node:crypto'
+import { readdir, rm, utimes } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { getBox, putBallot, putMyToken } from '#contract/party-life/ballots'
+import { listNotifications } from '#contract/portal/notifications'
+import * as reviews from '#contract/party-life/reviews'
+import { onServer, openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { sql, transact } from '#platform'
+import { dayOf } from '#rules'
+import { registerMembers } from '../../../test/membership.ts'
+import { reach, type Running, startServer } from '../../../test/process.ts'
+import { askForToken, type Ballot, fillIn, handInAgain, sealedTo, vote } from '../../../test/voter.ts'
+import { Keeper } from './ballotStore.ts'
+import { replaceLostBoxes, tidy } from './ballotStoreHealth.ts'
+
+const thisYear = dayOf(new Date()).slice(0, 4)
+/** Full members; one on probation is on the roster too. */
+const people = 9
+let place: OpenTestHouse
+let secretary: Person
+let members: Person[]
+let newcomer: Person
+let server: Running | undefined
+/** Each test reviews a year of its own. */
+let year = Number(thisYear) + 1
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  members = []
+  for (const memberId of await place.addMembers('甲村党支部', people))
+    members.push(await place.signIn('MEMBER', '甲村党支部', { memberId }))
+  const onProbation = { stage: 'PROBATIONARY' as const, fullMemberOn: null }
+  const [memberId = ''] = await registerMembers(secretary, place.node('甲村党支部'), 1, onProbation)
+  newcomer = await place.signIn('MEMBER', '甲村党支部', { memberId })
+})
+afterAll(async () => {
+  await server?.stop()
+  await place.close()
+})
+
+const member = (n: number): Person => members[n] ?? place.stranger
+const others = (n: number, grade: (typeof reviews.grades)[number] = 'QUALIFIED') =>
+  members.filter((_, other) => other !== n).map(({ memberId }) => ({ memberId, grade }))
+
+/** Opens the ratings of a year nobody has reviewed yet. */
+async function openRatings(): Promise<Ballot['params']> {
+  year -= 1
+  const params = { organisationId: place.node('甲村党支部').id, year: String(year) }
+  const { version } = await secretary.call(reviews.putReview, { params, body: {} })
+  await secretary.call(reviews.openRatings, { params, body: { version } })
+  return params
+}
+
+/** Counts. @returns votes for “合格”, by member, -1 where none are shown; one on probation has none */
+async function count(params: Ballot['params'], by = secretary): Promise<number[]> {
+  const { version } = await by.call(reviews.getReview, { params })
+  const counted = await by.call(reviews.closeRatings, { params, body: { version } })
+  expect(counted.people.find(({ probationary }) => probationary)?.peers).toBeNull()
+  return counted.people.filter(({ probationary }) => !probationary).map(({ peers }) => peers?.QUALIFIED ?? -1)
+}
+const allHave = (votes: number) => Array.from({ length: people }, () => votes)
+
+test('a token is good once, for one review, and for nobody who says who they are', async () => {
+  const [first, second] = [await openRatings(), await openRatings()]
+  const ballot = await vote(member(0), place.stranger, first, others(0))
+  const again = await sealedTo(place.stranger, { ...ballot, token: ballot.body.token, rows: others(0, 'UNQUALIFIED') })
+  expect(await place.stranger.call(putBallot, again)).toMatchObject({ repeated: true })
+  const refused = await place.stranger.refusal(putBallot, { params: second, body: ballot.body })
+  expect(refused).toMatchObject({ code: 'BALLOT_INVALID', fields: [{ path: 'body.token' }] })
+  expect(await member(0).refusal(putBallot, ballot)).toMatchObject({ detail: expect.stringContaining('登录身份') as string })
+
+  const asked = { params: { year: second.year }, body: { blinded: Buffer.alloc(32).toString('base64url') } }
+  expect(await member(8).refusal(putMyToken, asked)).toMatchObject({ status: 400, fields: [{ path: 'body.blinded' }] })
+  await fillIn(member(1), place.stranger, second, others(1))
+  await expect(fillIn(member(1), place.stranger, second, others(1))).rejects.toThrow('TOKEN_TAKEN')
+  for (const n of [1, 2, 3, 4]) await vote(member(n), place.stranger, first, others(n))
+  expect(await count(first)).toEqual(allHave(5))
+})
+
+test('a phone that was tampered with gives everybody one vote at most and cannot stop the count', async () => {
+  const params = await openRatings()
+  const twice = await fillIn(member(0), place.stranger, params, others(0))
+  const tampered = (rows: Ballot['rows']) => sealedTo(place.stranger, { ...twice, token: twice.body.token, rows })
+  const refused = await place.stranger.refusal(putBallot, await tampered([...twice.rows, ...others(0)]))
+  expect(refused).toMatchObject({ code: 'BALLOT_INVALID', fields: [{ path: 'body.sealed' }] })
+  await place.stranger.call(putBallot, await tampered([...others(-1), { memberId: randomUUID(), grade: 'UNQUALIFIED' }]))
+  for (const n of [1, 2, 3, 4]) await vote(member(n), place.stranger, params, others(n))
+  expect(await count(params)).toEqual(allHave(5))
+})
+
+test('a single ballot among empty ones is not counted, nor are the votes for a member whom fewer than five rate', async () => {
+  const params = await openRatings()
+  await vote(member(0), place.stranger, params, others(0))
+  for (const n of [1, 2, 3, 4]) await vote(member(n), place.stranger, params, [])
+  await expect(count(params)).rejects.toThrow('TOO_FEW_BALLOTS')
+  const notOfTheLast = (n: number) => others(n).filter(({ memberId }) => memberId !== member(people - 1).memberId)
+  for (const n of [5, 6, 7]) await vote(member(n), place.stranger, params, notOfTheLast(n))
+  await vote(newcomer, place.stranger, params, notOfTheLast(-1))
+  expect((await count(params)).toSorted((a, b) => a - b)).toEqual([-1, ...allHave(5).slice(1)])
+})
+
+test('one on probation votes like everybody', async () => {
+  const params = await openRatings()
+  for (const n of [0, 1, 2, 3]) await vote(member(n), place.stranger, params, others(n))
+  await vote(newcomer, place.stranger, params, others(-1))
+  expect(await count(params)).toEqual(allHave(5))
+})
+
+test('what is on paper is held against the number of ballots, never against what is on them', async () => {
+  const params = await openRatings()
+  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
+  const votes = (QUALIFIED: number) => ({ EXCELLENT: 0, QUALIFIED, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })
+  const enter = (papers: number) =>
+    secretary.call(reviews.putTallies, {
+      params,
+      body: { massVoters: 0, rows: [{ memberId: member(5).memberId, paper: votes(papers), masses: votes(0) }] },
+    })
+  await enter(people + 1 - 4)
+  await expect(count(params)).rejects.toThrow('VOTES_DO_NOT_ADD_UP')
+  await enter(people + 1 - 5)
+  expect((await count(params)).toSorted((a, b) => a - b)).toEqual([...allHave(5).slice(1), people + 1])
+})
+
+test('a count that fails half-way leaves a closed box: nobody can tell a ballot by the difference', async () => {
+  const params = await openRatings()
+  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
+  const late = await fillIn(member(5), place.stranger, params, others(5))
+  const { boxId } = await place.stranger.call(getBox, { params })
+  await onServer(place.url, `alter table reviews.person add constraint breaks check (year <> '${params.year}' or phones is null)`)
+  await expect(count(params)).rejects.toThrow('500')
+  expect(await place.stranger.refusal(putBallot, late)).toMatchObject({ code: 'BUSY' })
+  await onServer(place.url, 'alter table reviews.person drop constraint breaks')
+  expect(await count(params)).toEqual(allHave(5))
+  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ status: 404 })
+  expect(boxId).not.toBe('')
+  expect(await boxFiles(params)).toEqual([])
+})
+
+test('a killed process loses no ballot', { timeout: 300_000 }, async () => {
+  const params = await openRatings()
+  const first = await startServer(place.dataDir, place.url)
+  server = first
+  const asked = place.stranger.on(reach(first))
+  const handed: Ballot[] = []
+  for (const [n, person] of members.entries()) handed.push(await fillIn(person.on(reach(first)), asked, params, others(n)))
+  // Killed while the ballots arrive: some are in, some are cut off, nobody knows which.
+  const arriving = handed.map((ballot) => asked.call(putBallot, ballot))
+  await Promise.any(arriving)
+  first.process.kill('SIGKILL')
+  const arrived = (await Promise.allSettled(arriving)).filter(({ status }) => status === 'fulfilled').length
+  server = await startServer(place.dataDir, place.url)
+  const nobody = place.stranger.on(reach(server))
+  const repeated = []
+  for (const ballot of handed) repeated.push((await nobody.call(putBallot, ballot)).repeated)
+  expect(repeated.filter(Boolean).length).toBeGreaterThanOrEqual(arrived)
+  expect(await count(params, secretary.on(reach(server)))).toEqual(allHave(people))
+})
+
+test('a machine that loses its power loses the box: phones hand in again, and who voted is told once', async () => {
+  const params = await openRatings()
+  const kept: Ballot[] = []
+  for (const n of enough) kept.push(await vote(member(n), place.stranger, params, others(n)))
+  const before = await place.stranger.call(getBox, { params })
+  expect(await place.stranger.call(getBox, { params })).toEqual(before)
+  await losePower()
+  expect(await secretary.call(reviews.getReview, { params })).toMatchObject({ tokens: 5, ballots: null })
+  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ code: 'BOX_ELSEWHERE', status: 503 })
+  await silence()
+  const after = await place.stranger.call(getBox, { params })
+  expect(after.boxId).not.toBe(before.boxId)
+  expect(await secretary.call(reviews.getReview, { params })).toMatchObject({ tokens: 5, ballots: 0 })
+  const told = async (n: number) =>
+    (await member(n).call(listNotifications)).items.filter(({ title }) => JSON.stringify(title).includes('票箱断过电'))
+  expect([(await told(0)).length, (await told(5)).length]).toEqual([1, 0])
+  await expect(count(params)).rejects.toThrow('TOO_FEW_BALLOTS')
+  expect(await place.stranger.refusal(putBallot, kept[0] as Ballot), 'a token of the lost box').toMatchObject({ code: 'BALLOT_INVALID' })
+  for (const [n, ballot] of kept.entries())
+    expect(await handInAgain(member(n), place.stranger, ballot)).toEqual({ boxId: after.boxId, repeated: false })
+  expect(await count(params)).toEqual(allHave(5))
+})
+
+test('a key that cannot be opened yet is no reason to begin a box anew', async () => {
+  const params = await openRatings()
+  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
+  const setKeyNumber = (number: number) =>
+    place.inside((ctx) =>
+      ctx.query(sql`update reviews.box set key_sealed = set_byte(key_sealed, 0, ${number}) where year = ${params.year}`),
+    )
+  await setKeyNumber(2)
+  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ status: 500 })
+  await setKeyNumber(1)
+  expect(await count(params)).toEqual(allHave(5))
+})
+
+test('of two machines one keeps the box; the other asks to come again, and takes over when the first is gone', async () => {
+  const params = await openRatings()
+  const beside = await place.openBeside(join(place.dataDir, 'beside'))
+  const [here, there] = [place.stranger, place.stranger.on(beside.app)]
+  const kept: Ballot[] = []
+  for (const n of enough) kept.push(await vote(member(n), here, params, others(n)))
+  expect(await there.refusal(putBallot, kept[0] as Ballot)).toMatchObject({ code: 'BOX_ELSEWHERE' })
+  await expect(count(params, secretary.on(beside.app))).rejects.toThrow('BOX_ELSEWHERE')
+  expect(await secretary.on(beside.app).call(reviews.getReview, { params })).toMatchObject({ tokens: 5, ballots: null })
+  await silence()
+  for (const [n, ballot] of kept.entries()) await handInAgain(member(n).on(beside.app), there, ballot)
+  // Older sums must not lie in the first machine when the count is known.
+  await grow()
+  expect(await boxFiles(params)).toHaveLength(1)
+  expect(await count(params, secretary.on(beside.app))).toEqual(allHave(5))
+  await beside.close()
+})
+
+test('the owner of the database cannot have a box counted twice, nor another put in its place', async () => {
+  const params = await openRatings()
+  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
+  const { boxId } = await place.stranger.call(getBox, { params })
+  const owner = (text: string) =>
+    onServer(place.url, text.replaceAll('$1', `organisation_id = '${params.organisationId}' and year = '${params.year}'`))
+  for (const change of ['id = gen_random_uuid()', 'keeper_id = null, lost = true']) {
+    await owner(`update reviews.box set ${change} where $1`)
+    expect(await place.stranger.call(getBox, { params }), change).toMatchObject({ boxId })
+  }
+  await owner('create table public.kept as select * from reviews.box where $1')
+  expect(await count(params)).toEqual(allHave(5))
+  await owner(
+    `insert into reviews.box select * from public.kept; drop table public.kept; update reviews.review set state = 'RATING' where $1`,
+  )
+  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ status: 404 })
+  await expect(count(params)).rejects.toThrow('NOT_FOUND')
+})
+
+test('a counted box stays closed when the memory of the machine is empty; paper is left', async () => {
+  const params = await openRatings()
+  const kept: Ballot[] = []
+  for (const n of [...enough, 5]) kept.push(await vote(member(n), place.stranger, params, others(n)))
+  const ofReview = `organisation_id = '${params.organisationId}' and year = '${params.year}'`
+  await onServer(place.url, `create table public.kept as select * from reviews.box where ${ofReview}`)
+  expect(await count(params)).toEqual(allHave(6))
+  // After a change of the lookup key the folder in memory is not found either.
+  await losePower()
+  await onServer(
+    place.url,
+    `insert into reviews.box select * from public.kept; drop table public.kept;
+     update reviews.box set keeper_id = null where ${ofReview}; update reviews.review set state = 'RATING', ballots = 0 where ${ofReview}`,
+  )
+  await expect(handInAgain(member(0), place.stranger, kept[0] as Ballot)).rejects.toThrow('NOT_FOUND')
+  await expect(count(params)).rejects.toThrow('NOT_FOUND')
+  const { version } = await secretary.call(reviews.getReview, { params })
+  const onPaper = await secretary.call(reviews.closeRatings, { params, body: { version, withoutPhones: true } })
+  expect(onPaper).toMatchObject({ state: 'OPINION', ballots: 0 })
+})
+
+test('nobody gets a second token, whatever the owner of the database writes of those who took one', async () => {
+  const params = await openRatings()
+  await vote(member(0), place.stranger, params, others(0))
+  const ofVoter = `year = '${params.year}' and member_id = '${member(0).memberId}'`
+  const asking = askForToken(params, (await place.stranger.call(getBox, { params })).publicKey)
+  const another = { params: { year: params.year }, body: { blinded: asking.blinded } }
+  const asked = Buffer.from(asking.blinded, 'base64url').toString('hex')
+  for (const change of [
+    `update reviews.voter set blinded = '\\x${asked}' where ${ofVoter}`,
+    `update reviews.voter set member_id = '${member(1).memberId}' where ${ofVoter}`,
+    `update platform.account set subject_id = '${member(2).memberId}' where id = '${member(0).accountId}'`,
+  ]) {
+    await onServer(place.url, change)
+    place.house.services.forget()
+    expect(await member(0).refusal(putMyToken, another), change).toMatchObject({ code: 'TOKEN_TAKEN' })
+  }
+  await onServer(place.url, `update platform.account set subject_id = '${member(0).memberId}' where id = '${member(0).accountId}'`)
+  place.house.services.forget()
+})
+
+test('the box keeps no order: not of those who took a token, nor of tokens, nor of the first ballot', async () => {
+  const params = await openRatings()
+  const inReverse = members.map((_, n) => n).toSorted((a, b) => (member(a).memberId < member(b).memberId ? 1 : -1))
+  for (const n of inReverse) await vote(member(n), place.stranger, params, others(n))
+  const { keySealed } = await place.inside((ctx) =>
+    ctx.get(sql<{ keySealed: Buffer }>`select key_sealed as "keySealed" from reviews.box where year = ${params.year}`),
+  )
+  const content = new Keeper(place.house.services).read(params, keySealed)
+  const lists = [Object.keys(content?.voters ?? {}), content?.tokens ?? [], Object.keys(content?.votes ?? {})]
+  expect(
+    lists.map((list) => list.length),
+    'voters by member and by account',
+  ).toEqual([2 * people, people, people])
+  for (const list of lists) expect(list).toEqual(list.toSorted())
+})
+
+test('more ballots than people who took a token are not counted', async () => {
+  const params = await openRatings()
+  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
+  await onServer(place.url, `delete from reviews.voter where year = '${params.year}' and member_id = '${member(0).memberId}'`)
+  await expect(count(params)).rejects.toThrow('BALLOTS_FORGED')
+})
+
+/** The fewest that are counted. */
+const enough = [0, 1, 2, 3, 4]
+
+const boxFiles = async ({ organisationId, year: of }: Ballot['params']) =>
+  (await readdir(place.dataDir, { recursive: true })).filter(
+    (name) => name.includes('yigongli-') && name.endsWith(`${organisationId}-${of}`),
+  )
+
+/** Two minutes pass for what is in memory, and the first machine looks after it. */
+async function grow(): Promise<void> {
+  const before = new Date(Date.now() - 120_000)
+  for (const name of await readdir(place.dataDir, { recursive: true }))
+    if (name.startsWith('yigongli-')) await utimes(join(place.dataDir, name), before, before)
+  await place.inside((ctx) => tidy(ctx, new Keeper(place.house.services)))
+}
+
+/** What is in the machine's memory is gone. */
+async function losePower(): Promise<void> {
+  for (const name of await readdir(place.dataDir))
+    if (name.startsWith('yigongli-')) await rm(join(place.dataDir, name), { recursive: true })
+}
+
+/** Ten minutes in which no keeper of a box was heard of. */
+async function silence(): Promise<void> {
+  for (let n = 0; n < 2; n += 1) {
+    await place.inside((ctx) =>
+      ctx.query(sql`update reviews.keeper set seen_at = seen_at - interval '10 minutes', doubted_at = doubted_at - interval '10 minutes'`),
+    )
+    await transact(place.house.jobsPool, (ctx) => replaceLostBoxes(ctx))
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * Looks after boxes: their keepers say that they are there; the boxes of one that is gone begin anew, and whoever voted is told once. All in real
+ * time, whatever the clock of the house says: a machine is there or not.
+ */
+import { type Context, type Services, sql, transact } from '#platform'
+import { findNodes } from '#modules/directory/organisations'
+import { Keeper } from './ballotStore.ts'
+import { ofReview } from './read.ts'
+import { tellReviewed } from './notifications.ts'
+
+const sayMilliseconds = 30_000
+/** Boxes of one portion. */
+const atOnce = 100
+
+/** Says as long as this process answers requests that its memory is there, and destroys what is no longer a box of it. @returns stops it */
+export function sayWeKeep(services: Services): () => void {
+  const { pool } = services
+  const keeper = new Keeper(services)
+  const say = () =>
+    transact(pool, async (ctx) => {
+      await ctx.query(sql`update reviews.keeper set seen_at = pg_catalog.now(), doubted_at = null where id = ${keeper.id}`)
+      await tidy(ctx, keeper)
+    }).catch(() => {})
+  void say()
+  const timer = setInterval(() => void say(), sayMilliseconds)
+  return () => clearInterval(timer)
+}
+
+/** Destroys boxes that were counted, given up, or taken over by another machine. */
+export async function tidy(ctx: Context, keeper: Keeper): Promise<void> {
+  keeper.keepOnly(
+    await ctx.query(sql<{ organisationId: string; year: string }>`
+      select organisation_id, year from reviews.box where keeper_id is null or keeper_id = ${keeper.id}`),
+  )
+}
+
+/**
+ * Gives up keepers that were not heard of. After the database was away nobody was heard of, so they are doubted first and have three
+ * minutes to speak up. @returns `'again'` while there may be more
+ */
+export async function replaceLostBoxes(ctx: Context): Promise<void | 'again'> {
+  await ctx.query(
+    sql`update reviews.keeper set doubted_at = pg_catalog.now() where doubted_at is null and seen_at < pg_catalog.now() - interval '1 minute'`,
+  )
+  await ctx.query(sql`delete from reviews.keeper where doubted_at < pg_catalog.now() - interval '3 minutes'`)
+  const keepers = await ctx.query(sql<{ id: string }>`select id from reviews.keeper`)
+  await ctx.query(sql`
+    update reviews.box set keeper_id = null, lost = true where keeper_id <> all (${keepers.map(({ id }) => id)}::uuid[])`)
+  const lost = await ctx.query(sql<{ id: string; county: string; organisationId: string; year: string }>`
+    update reviews.box set lost = false where (county, id) in (select county, id from reviews.box where lost limit ${atOnce})
+    returning id, county, organisation_id, year`)
+  const branches = await findNodes(
+    ctx,
+    lost.map(({ organisationId }) => organisationId),
+  )
+  for (const { id, year, ...box } of lost) {
+    const voters = await ctx.query(sql<{ memberId: string }>`select member_id from reviews.voter where ${ofReview({ ...box, year })}`)
+    const branch = branches.find((node) => node.id === box.organisationId)
+    if (branch !== undefined) await tellReviewed(ctx, branch, year, voters, 'lost', `:${id}`)
+  }
+  if (lost.length === atOnce) return 'again'
+}

@@ -1,0 +1,218 @@
+/** The demo: 隔界村 has closed the review of last year and prepares this one, with promises, talks and a list of what is put right. */
+import { openWithPast, type Past } from '#modules/core/cases'
+import { heldSegments } from '#modules/party-life/meetings'
+import { type RosterMember, rosterOf } from '#modules/directory/members'
+import { demoId, findNode, seatsOf } from '#modules/directory/organisations'
+import { type Context, insert, type Node, type Services } from '#platform'
+import { addDays, dayOf, versionOf } from '#rules'
+import { assessments, closed, onProbation, opinions, promises, underWay } from './texts.ts'
+import { type Grade, noVotes, type Votes } from '../read.ts'
+
+/** Of last year's voters, those who voted on a phone. */
+const phoneVoters = 6
+
+interface Village {
+  branch: Node
+  members: RosterMember[]
+  secretary: RosterMember
+  recorder: RosterMember
+  committee: ReadonlySet<string>
+  today: string
+  year: string
+  lastYear: string
+}
+
+export async function seed(ctx: Context, services: Services): Promise<void> {
+  const { secrets } = services
+  const branch = await findNode(ctx, demoId('branch', '隔界村'))
+  if (branch === undefined) return
+  const [members, seats] = await Promise.all([rosterOf(ctx, branch), seatsOf(ctx, [branch.id])])
+  const holder = (role: string) => members.find(({ memberId }) => seats.some((seat) => seat.role === role && seat.memberId === memberId))
+  const [secretary, recorder] = [holder('书记') ?? members[0], holder('组织委员') ?? members[1]]
+  if (secretary === undefined || recorder === undefined) throw new Error('the members of the demo come before their reviews')
+  const today = dayOf(ctx.now)
+  const year = today.slice(0, 4)
+  const committee = new Set(seats.flatMap(({ memberId }) => (memberId === null ? [] : [memberId])))
+  const village = { branch, members, secretary, recorder, committee, today, year, lastYear: String(Number(year) - 1) }
+  await closedReview(ctx, village, (text) => secrets.seal(text))
+  await reviewInPreparation(ctx, village)
+  await talks(ctx, village)
+  await rectifications(ctx, village, services)
+  await makePromises(ctx, village, services)
+}
+
+/** A third of the full members at most are 优秀, one who is away is 基本合格. */
+function gradeOf(member: RosterMember, n: number, members: readonly RosterMember[]): Grade | null {
+  if (member.probationary) return null
+  if (n < Math.floor(members.length / 3)) return 'EXCELLENT'
+  return n === members.length - 1 ? 'BASICALLY_QUALIFIED' : 'QUALIFIED'
+}
+
+/** So many votes that most agree with the grade. */
+function votes(grade: Grade | null, cast: number): Votes {
+  if (grade === null) return noVotes()
+  const other = grade === 'EXCELLENT' ? 'QUALIFIED' : 'EXCELLENT'
+  const some = Math.floor(cast / 4)
+  return { ...noVotes(), [grade]: cast - some, [other]: some }
+}
+
+async function closedReview(
+  ctx: Context,
+  { branch, members, secretary, lastYear }: Village,
+  seal: (text: string) => Buffer,
+): Promise<void> {
+  const held = await heldSegments(ctx, branch.county, [branch.id], `${lastYear}-01-01`, `${lastYear}-12-31`)
+  const meeting = held.find(({ kind }) => kind === 'ORG_LIFE_MEETING')
+  const on = meeting?.heldOn ?? `${lastYear}-12-10`
+  const prepared = Object.fromEntries(
+    ['STUDY', 'TALKS', 'OPINIONS', 'SELF_CHECK'].map((step, n) => [step, { doneOn: addDays(on, -20 + n * 5), note: '' }]),
+  )
+  const of = { county: branch.county, organisationId: branch.id, year: lastYear, path: branch.path }
+  await ctx.query(
+    insert('reviews.review', {
+      ...of,
+      state: 'CLOSED',
+      gatheringId: meeting?.gatheringId ?? null,
+      preparation: prepared,
+      people: members.length,
+      ballots: phoneVoters,
+      massVoters: 12,
+      ruleVersion: versionOf('LIFE-REVIEW', { on: `${lastYear}-01-01`, at: branch.county }),
+      closedOn: addDays(on, 7),
+      closedByName: secretary.name,
+    }),
+  )
+  const people = members.map((member, n) => {
+    const { memberId, name, probationary } = member
+    const grade = gradeOf(member, n, members)
+    return {
+      ...of,
+      memberId,
+      name,
+      probationary,
+      grade,
+      assessmentSealed: seal(
+        JSON.stringify({ text: assessments[n % assessments.length] ?? '', ownGrade: grade === null ? null : 'QUALIFIED' }),
+      ),
+      opinionSealed: seal(grade === null ? onProbation : opinions[grade]),
+      phones: votes(grade, phoneVoters),
+      paper: votes(grade, members.length - phoneVoters),
+      masses: votes(grade, 12),
+    }
+  })
+  await ctx.query(insert('reviews.person', people))
+  await ctx.query(
+    insert(
+      'reviews.voter',
+      members.slice(0, phoneVoters).map(({ memberId }) => ({ ...of, memberId })),
+    ),
+  )
+}
+
+async function reviewInPreparation(ctx: Context, { branch, members, today, year }: Village): Promise<void> {
+  const preparation = { STUDY: { doneOn: addDays(today, -6), note: '集中学习党章和支部工作条例，外出党员用手机学。' } }
+  const of = { county: branch.county, organisationId: branch.id, year, path: branch.path }
+  await ctx.query(insert('reviews.review', { ...of, state: 'PREPARING', preparation, people: members.length }))
+  const people = members.map(({ memberId, name, probationary }) => ({ ...of, memberId, name, probationary }))
+  await ctx.query(insert('reviews.person', people))
+}
+
+/** The committee has talked with each other, and with most of the members; some members with each other. */
+async function talks(ctx: Context, { branch, members, committee, today, year }: Village): Promise<void> {
+  const leaders = members.filter(({ memberId }) => committee.has(memberId))
+  const others = members.filter(({ memberId }) => !committee.has(memberId))
+  const pairs = [
+    ...leaders.flatMap((one, n) => leaders.slice(n + 1).map((other) => [one, other] as const)),
+    ...others.slice(0, -2).flatMap((other, n) => {
+      const leader = leaders[n % Math.max(1, leaders.length)]
+      return leader === undefined ? [] : [[leader, other] as const]
+    }),
+    ...others.slice(0, 4).flatMap((one, n) => {
+      const other = others[n + 1]
+      return n % 2 === 0 && other !== undefined ? [[one, other] as const] : []
+    }),
+  ]
+  const held = pairs.map(([a, b], n) => {
+    const [one, other] = a.memberId < b.memberId ? [a, b] : [b, a]
+    const day = addDays(today, -4 - n * 3)
+    return {
+      county: branch.county,
+      id: demoId('talk', one.memberId, other.memberId),
+      organisationId: branch.id,
+      path: branch.path,
+      day: day < `${year}-01-01` ? `${year}-01-01` : day,
+      memberId: one.memberId,
+      name: one.name,
+      otherMemberId: other.memberId,
+      otherName: other.name,
+    }
+  })
+  await ctx.query(insert('reviews.talk', held))
+}
+
+/** A step as it was taken in the branch; `of` tells one case from another. */
+const pastStep =
+  (of: string) =>
+  (step: string, side: string, on: string, byName: string, answers: Past['answers']): Past => ({
+    id: demoId('step', step, of),
+    step,
+    side,
+    on,
+    byName,
+    nodeId: null,
+    accountId: null,
+    answers,
+  })
+
+const named = ({ memberId, name }: RosterMember) => ({ memberId, name })
+
+/** Of last year's list two items are verified, one is under way, one waits to be verified. */
+async function rectifications(
+  ctx: Context,
+  { branch, members, secretary, recorder, today, lastYear }: Village,
+  services: Services,
+): Promise<void> {
+  const ownerOf = (n: number) => members[(n * 3 + 2) % members.length] ?? recorder
+  const items = [
+    ...closed.map((item, n) => ({
+      ...item,
+      note: null,
+      owner: ownerOf(n),
+      dueOn: addDays(today, -120 + n * 30),
+      doneOn: addDays(today, -130 + n * 30),
+    })),
+    ...underWay.map((item, n) => ({
+      ...item,
+      verified: null,
+      owner: ownerOf(n + 2),
+      dueOn: addDays(today, item.inDays),
+      doneOn: addDays(today, -1),
+    })),
+  ]
+  for (const { problem, measure, owner, dueOn, doneOn, note, done, verified } of items) {
+    const step = pastStep(problem)
+    const item = { year: lastYear, problem, measure, owner: named(owner), dueOn }
+    const rows = [
+      step('open', 'branch', addDays(doneOn, -30), recorder.name, item),
+      ...(note === null ? [] : [step('follow', 'branch', addDays(today, -3), recorder.name, { note })]),
+      ...(done === null ? [] : [step('finish', 'owner', doneOn, owner.name, { done })]),
+      ...(verified === null ? [] : [step('verify', 'verifier', addDays(dueOn, 2), secretary.name, { verdict: verified })]),
+    ]
+    await openWithPast(ctx, services, { id: demoId('rectification', problem), organisation: branch, procedure: 'rectification', rows })
+  }
+}
+
+/** Promises of this year; the first is kept already. */
+async function makePromises(ctx: Context, { branch, members, year, today }: Village, services: Services): Promise<void> {
+  for (const [n, member] of members.slice(0, promises.length).entries()) {
+    const text = promises[n]
+    const step = pastStep(text ?? '')
+    const rows = [
+      step('open', 'member', `${year}-01-01`, member.name, { member: named(member), text, dueOn: `${year}-12-31` }),
+      ...(n === 0
+        ? [step('close', 'member', addDays(today, -10), member.name, { closing: '采收时出工六天，两户的草果都按时收完。' })]
+        : []),
+    ]
+    await openWithPast(ctx, services, { id: demoId('promise', member.memberId, year), organisation: branch, procedure: 'promise', rows })
+  }
+}

@@ -1,0 +1,105 @@
+/** My part of the year, in whatever post I act. */
+import type { z } from 'zod'
+import type { MyLife } from '#contract/party-life/anniversaries'
+import { reviewedMay } from '#contract/steps'
+import { ownCounties, rosterOf } from '#modules/directory/members'
+import { type Context, DomainError, type Node, type Secrets, sql } from '#platform'
+import { myBirthday } from './partyDays.ts'
+import { openAssessment } from './documents.ts'
+import { areDestroyed, ofReview, peopleOf, type Stored } from './read.ts'
+import type { State } from './states.ts'
+import { myTalks } from './talks.ts'
+
+interface Self {
+  memberId: string
+  branch: Node
+}
+
+const belongs = ['MEMBER', 'BRANCH_SECRETARY', 'RECORDER'] as const
+
+/** Me as a member and my branch, or undefined for somebody who is in none. */
+export function findSelf(ctx: Context): Self | undefined {
+  const { subjectId, posts } = ctx.account
+  const home = belongs.flatMap((role) => posts.filter((post) => post.role === role))[0]
+  return subjectId === null || home === undefined ? undefined : { memberId: subjectId, branch: home.node }
+}
+
+/** @throws DomainError NOT_FOUND for somebody who is in no branch */
+export function self(ctx: Context): Self {
+  const found = findSelf(ctx)
+  if (found === undefined) {
+    throw new DomainError('NOT_FOUND', {
+      sentence: { zh: '您在这里没有党员身份，这件事由党员本人办理。', en: 'You are not a member here; this is for members themselves.' },
+    })
+  }
+  return found
+}
+
+const nothing: z.output<typeof MyLife> = {
+  organisationId: null,
+  organisationName: '',
+  review: null,
+  letters: [],
+  talks: [],
+  branch: [],
+  birthday: null,
+}
+
+/** For each year the review that was last closed with me in it, in whichever branch I was then; the latest first. */
+export const myLetters = async (ctx: Context, { memberId, branch }: Self) =>
+  ctx.query(sql<{ year: string; organisationId: string }>`
+    select distinct on (year) year, organisation_id from reviews.person p join reviews.review r using (county, organisation_id, year)
+    where county = any(${[branch.county, ...(await ownCounties(ctx))]}::text[]) and p.member_id = ${memberId} and r.state = 'CLOSED'
+    order by year desc, r.closed_on desc`)
+
+export async function myLife(ctx: Context, secrets: Secrets): Promise<z.output<typeof MyLife>> {
+  const found = findSelf(ctx)
+  if (found === undefined) return nothing
+  const { memberId, branch } = found
+  const current = await ctx.find(sql<{ year: string; state: State; ballots: number }>`
+    select year, state, ballots from reviews.review where county = ${branch.county} and organisation_id = ${branch.id} and state <> 'CLOSED'
+    order by year desc limit 1`)
+  const [letters, talks, birthday, members] = await Promise.all([
+    myLetters(ctx, found),
+    myTalks(ctx, branch, memberId),
+    myBirthday(ctx, branch, memberId),
+    rosterOf(ctx, branch),
+  ])
+  return {
+    organisationId: branch.id,
+    organisationName: branch.name,
+    review: current === undefined ? null : await myReview(ctx, secrets, found, current),
+    letters: letters.map(({ year }) => year),
+    talks,
+    branch: members.map((member) => ({ memberId: member.memberId, name: member.name })),
+    birthday,
+  }
+}
+
+async function myReview(
+  ctx: Context,
+  secrets: Secrets,
+  { memberId, branch }: Self,
+  { year, state, ballots }: Pick<Stored, 'year' | 'state' | 'ballots'>,
+) {
+  const at: Pick<Stored, 'county' | 'organisationId' | 'year'> = { county: branch.county, organisationId: branch.id, year }
+  const [people, voted] = await Promise.all([
+    peopleOf(ctx, at),
+    ctx.find(sql`select 1 from reviews.voter where ${ofReview(at)} and member_id = ${memberId}`),
+  ])
+  const own = people.find((person) => person.memberId === memberId)
+  const { text, ownGrade } = openAssessment(secrets, { assessmentSealed: own?.assessmentSealed ?? null })
+  const others = people.filter((person) => person.memberId !== memberId && !person.probationary)
+  const destroyed = voted !== undefined && areDestroyed({ state, ballots })
+  return {
+    year,
+    state,
+    mine: own !== undefined,
+    assessment: text,
+    ownGrade,
+    cast: voted !== undefined && !destroyed,
+    may: own === undefined ? [] : reviewedMay(state).filter((step) => step !== 'cast' || voted === undefined),
+    destroyed,
+    others: state === 'RATING' ? others.map((person) => ({ memberId: person.memberId, name: person.name })) : [],
+  }
+}

@@ -1,0 +1,111 @@
+/** What people are told of a review, each once. */
+import { whoElse } from '#modules/directory/organisations'
+import { accountsOf, type Context, type Node, takeBack, tell } from '#platform'
+
+const told = {
+  opened: {
+    title: { zh: '民主评议开始了：请写自评、投互评票', en: 'The review is open: write about yourself and cast your ballot' },
+    body: {
+      zh: '互评票投出时不带您的身份，票箱里只累加票数，谁也查不出哪张是您的。',
+      en: 'Your ballot is handed in as nobody, and the box keeps only sums: nobody can ever tell which was yours.',
+    },
+    href: () => '/reviews',
+  },
+  lost: {
+    title: { zh: '票箱断过电：请打开一次本平台，票会自动重投', en: 'The ballot box lost its power: open the app once' },
+    body: {
+      zh: '您投的票还封存在您的手机上，打开后自动重新投进票箱，不用再选。',
+      en: 'Your ballot is still sealed on your phone and goes into the new box by itself; there is nothing to choose again.',
+    },
+    href: () => '/reviews',
+  },
+  destroyed: {
+    title: { zh: '手机票没有计入，请投纸质票', en: 'Ballots from phones were not counted: please vote on paper' },
+    body: {
+      zh: '手机票太少，一计票就看得出是谁投的，已经全部作废。请向支部要一张纸质票。',
+      en: 'They were so few that the sums would have told who wrote what, so all were destroyed. Ask your branch for a ballot on paper.',
+    },
+    href: () => '/reviews',
+  },
+  closed: {
+    title: { zh: '您的民主评议反馈意见书可以看了', en: 'Your letter of the review is ready' },
+    body: { zh: '只有您自己和支部书记能打开。', en: 'Only you and the secretary can open it.' },
+    href: (year: string) => `/reviews/letter/${year}`,
+  },
+} as const
+
+/** Tells everybody reviewed who has an account, once. @param once of what happens several times, which one it is */
+export async function tellReviewed(
+  ctx: Context,
+  { id, name }: Pick<Node, 'id' | 'name'>,
+  year: string,
+  members: readonly { memberId: string }[],
+  what: keyof typeof told,
+  once = '',
+): Promise<void> {
+  const accounts = await accountsOf(
+    ctx,
+    members.map(({ memberId }) => memberId),
+  )
+  const { title, body, href } = told[what]
+  await tell(ctx, accounts.values(), {
+    kind: 'reviews.notice',
+    title,
+    body,
+    because: { zh: `您参加${name}${year}年度民主评议。`, en: `You are reviewed in ${name} for ${year}.` },
+    href: href(year),
+    once: `reviews.${what}:${id}:${year}${once}`,
+  })
+}
+
+/** What nobody does for themselves, and what somebody must be allowed to do it for them. */
+const toOthers = {
+  toAssess: {
+    may: 'assess:member',
+    title: (name: string) => ({ zh: `请您写${name}的评定意见`, en: `Please write the opinion on ${name}` }),
+    body: (branch: string) => ({
+      zh: `${branch}正在写评定意见，本人的要由别人写。`,
+      en: `${branch} is writing its opinions; nobody writes their own.`,
+    }),
+    because: { zh: '评定意见不由本人写，轮到您。', en: 'Nobody assesses themselves; it is your turn.' },
+  },
+  toTally: {
+    may: 'write:review',
+    title: (name: string) => ({ zh: `请您录入${name}的票数`, en: `Please enter the votes on ${name}` }),
+    body: (branch: string) => ({
+      zh: `${branch}正在录入纸质票，本人的要由别人录。请在办公端录入。`,
+      en: `${branch} is entering its votes on paper; nobody enters their own. Do it on the console.`,
+    }),
+    because: { zh: '自己的票数不由自己录，轮到您。', en: 'Nobody enters their own votes; it is your turn.' },
+  },
+} as const
+
+/** Under what others are told to do this for a member. */
+export const toDoFor = (what: keyof typeof toOthers, memberId: string, year: string) => `reviews.${what}:${memberId}:${year}`
+
+/** Whoever is at it cannot do it for themselves: those who can are told, until it is done. @param lacks is it still to be done for this one? */
+export async function tellOthers<Person extends { memberId: string; name: string }>(
+  ctx: Context,
+  branch: Node,
+  year: string,
+  what: keyof typeof toOthers,
+  people: readonly Person[],
+  lacks: (person: Person) => boolean,
+): Promise<void> {
+  const done = people.filter((person) => !lacks(person))
+  await takeBack(
+    ctx,
+    done.map(({ memberId }) => toDoFor(what, memberId, year)),
+  )
+  const own = people.find(({ memberId }) => memberId === ctx.account.subjectId)
+  if (own === undefined || done.includes(own)) return
+  const { may, title, body, because } = toOthers[what]
+  await tell(ctx, await whoElse(ctx, branch, may, { subjects: [own.memberId] }), {
+    kind: `reviews.${what}`,
+    title: title(own.name),
+    body: body(branch.name),
+    because,
+    href: `/reviews/branch?of=${branch.id}`,
+    once: toDoFor(what, own.memberId, year),
+  })
+}

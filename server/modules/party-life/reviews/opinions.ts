@@ -1,0 +1,149 @@
+/** The organisation's opinion: grade and text of each, the closing with its third, and corrections that stay visible. */
+import type { amendReview, closeReview, putOpinion } from '#contract/party-life/reviews'
+import type { BodyOf } from '#contract/operation'
+import { grades } from '#contract/party-life/reviews'
+import { another } from '#modules/directory/organisations'
+import { type Context, DomainError, type Hands, holdersOf, insert, type Node, type Secrets, sql, takeBack, tell, wrong } from '#platform'
+import { dayOf } from '#rules'
+import { type Change, openOpinion } from './documents.ts'
+import { checkVersion } from './prepare.ts'
+import { ofReview, peopleOf, personOf, quotaOf, type Stored, type StoredPerson, stored } from './read.ts'
+import { assertMay } from './states.ts'
+import { notOnRoster } from './steps.ts'
+import { tellOthers, tellReviewed, toDoFor } from './notifications.ts'
+
+const listed = (names: readonly string[]) => names.join('、')
+
+/** Nobody writes their own grade and opinion, nor corrects them. */
+export const notOneself = (ctx: Context, branch: Node, memberId: string): Hands =>
+  another(ctx, branch, 'assess:member', { subjects: [memberId] })
+
+const lacks = ({ opinionSealed, probationary, grade }: StoredPerson) => opinionSealed === null || (!probationary && grade === null)
+
+/** The last opinion is written: the secretary can go on. One that is taken back takes this back too. */
+async function tellComplete(ctx: Context, branch: Node, { year }: Stored, people: readonly StoredPerson[]): Promise<void> {
+  if (people.some(lacks)) return takeBack(ctx, [toClose(branch, year)])
+  const secretaries = await holdersOf(ctx, branch.id, ['BRANCH_SECRETARY'])
+  // Whoever writes the last one sees it before them.
+  const waiting = secretaries.filter((accountId) => accountId !== ctx.account.id)
+  await tell(ctx, waiting, {
+    kind: 'reviews.toClose',
+    title: { zh: `${year}年度的评定意见都写好了，请您结束评议`, en: `All opinions for ${year} are written: please close the review` },
+    body: { zh: '结束以后，每个人都能看到自己的反馈意见书。', en: 'Then everybody can read their letter.' },
+    because: { zh: `您是${branch.name}的书记，轮到您。`, en: `You are the secretary of ${branch.name}; it is your turn.` },
+    href: `/reviews/branch?of=${branch.id}`,
+    once: toClose(branch, year),
+  })
+}
+
+const toClose = ({ id }: Node, year: string) => `reviews.toClose:${id}:${year}`
+
+/** Writes grade and opinion of one. @param version of the person @throws DomainError STALE_VERSION, WRONG_STATE, NOT_FOUND */
+export async function opine(
+  ctx: Context,
+  secrets: Secrets,
+  branch: Node,
+  year: string,
+  memberId: string,
+  { grade, opinion, version }: BodyOf<typeof putOpinion>,
+): Promise<void> {
+  const review = await stored(ctx, branch, year, true)
+  const person = await personOf(ctx, review, memberId, true)
+  if (person.grade === grade && (opinion === undefined || opinion === openOpinion(secrets, person))) return
+  assertMay('opine', review.state)
+  if (person.version !== version) throw new DomainError('STALE_VERSION')
+  if (grade !== null && person.probationary) {
+    throw wrong(
+      'INVALID',
+      'body.grade',
+      '预备党员参加评议，但不评定等次，请留空。',
+      'One on probation is reviewed without a grade; leave it empty.',
+    )
+  }
+  const sealed = opinion === undefined ? person.opinionSealed : opinion.trim() === '' ? null : secrets.seal(opinion)
+  await ctx.query(sql`
+    update reviews.person set grade = ${grade}, opinion_sealed = ${sealed}, version = version + 1 where ${ofReview(review)} and member_id = ${memberId}`)
+  const people = await peopleOf(ctx, review)
+  await tellOthers(ctx, branch, year, 'toAssess', people, lacks)
+  await tellComplete(ctx, branch, review, people)
+  ctx.happened('reviews.opinion.written', branch, memberId, { data: { year } })
+}
+
+/** Closes the review; everybody is told that their letter is ready. @throws DomainError REVIEW_INCOMPLETE, TOO_MANY_EXCELLENT, STALE_VERSION */
+export async function close(ctx: Context, branch: Node, year: string, { version, overReason }: BodyOf<typeof closeReview>): Promise<void> {
+  const review = await stored(ctx, branch, year, true)
+  if (review.state === 'CLOSED' && version < review.version) return
+  assertMay('close', review.state)
+  checkVersion(review, version)
+  const people = await peopleOf(ctx, review)
+  const lacking = people.filter(lacks)
+  if (lacking.length > 0) {
+    throw new DomainError('REVIEW_INCOMPLETE', {
+      sentence: {
+        zh: `还不能结束：${listed(lacking.map(({ name }) => name))}还缺等次或组织意见。`,
+        en: `It cannot be closed yet: grade or opinion is missing for ${lacking.map(({ name }) => name).join(', ')}.`,
+      },
+    })
+  }
+  const quota = quotaOf(review, people)
+  if (!quota.met && overReason.trim() === '') {
+    throw new DomainError('TOO_MANY_EXCELLENT', {
+      status: 400,
+      sentence: {
+        zh: `${quota.sentence.zh}请减少“优秀”，或者写明为什么超过（会随评议留存）。`,
+        en: `${quota.sentence.en} Take some back, or say why there are more; it stays with the review.`,
+      },
+      fields: [{ path: 'body.overReason', message: '超过三分之一，请写明原因 / more than a third: say why' }],
+    })
+  }
+  await ctx.query(sql`
+    update reviews.review set state = 'CLOSED', closed_on = ${dayOf(ctx.now)}, closed_by_name = ${ctx.account.name},
+      over_reason = ${quota.met ? '' : overReason}, rule_version = ${quota.ruleVersion}, version = version + 1 where ${ofReview(review)}`)
+  await takeBack(ctx, [toClose(branch, year), ...people.map(({ memberId }) => toDoFor('toTally', memberId, year))])
+  await tellReviewed(ctx, branch, year, people, 'closed')
+  ctx.happened('reviews.review.closed', branch, branch.id, { data: { year } })
+}
+
+/** Corrects a closed review; what stood there before stays beside it. The same correction twice is one. @throws DomainError ID_TAKEN, WRONG_STATE */
+export async function amend(
+  ctx: Context,
+  secrets: Secrets,
+  branch: Node,
+  year: string,
+  id: string,
+  input: BodyOf<typeof amendReview>,
+): Promise<void> {
+  const review = await stored(ctx, branch, year, true)
+  const known = await ctx.find(sql<{ organisationId: string; year: string; memberId: string; sealed: Buffer }>`
+    select organisation_id, year, member_id, sealed from reviews.amendment where county = ${branch.county} and id = ${id}`)
+  if (known !== undefined) {
+    const before = JSON.parse(secrets.open(known.sealed)) as Change
+    const again = known.organisationId === branch.id && known.year === year && known.memberId === input.memberId
+    if (again && before.new === input.new && before.reason === input.reason) return
+    throw new DomainError('ID_TAKEN')
+  }
+  assertMay('amend', review.state)
+  const person = await personOf(ctx, review, input.memberId, true).catch(() => {
+    throw notOnRoster('body.memberId')
+  })
+  const grade = grades.find((one) => one === input.new)
+  if (input.field === 'grade' && (grade === undefined || person.probationary)) {
+    throw wrong('INVALID', 'body.new', '等次只能是优秀、合格、基本合格、不合格。', `A grade is one of ${grades.join(', ')}.`)
+  }
+  const change: Change = {
+    old: input.field === 'grade' ? (person.grade ?? '') : openOpinion(secrets, person),
+    new: input.new,
+    reason: input.reason,
+  }
+  const { county, organisationId, path } = review
+  const by = { accountId: ctx.account.id, byName: ctx.account.name }
+  const sealed = secrets.seal(JSON.stringify(change))
+  const { memberId, field } = input
+  await ctx.query(insert('reviews.amendment', { county, id, organisationId, year, memberId, path, ...by, field, sealed }))
+  const written = input.field === 'grade' ? sql`grade = ${input.new}` : sql`opinion_sealed = ${secrets.seal(input.new)}`
+  await ctx.query(
+    sql`update reviews.person set ${written}, version = version + 1 where ${ofReview(review)} and member_id = ${input.memberId}`,
+  )
+  await ctx.query(sql`update reviews.review set version = version + 1 where ${ofReview(review)}`)
+  ctx.happened('reviews.review.amended', branch, input.memberId, { data: { year, field: input.field } })
+}

@@ -1,0 +1,130 @@
+/**
+ * Given a branch of seven with its secretary and its recorder: each step of a review is asked of whoever does it, and of nobody once it is done.
+ *
+ * Seen to fail as it was: nobody was asked, a ballot that was destroyed read as cast, the duty stayed open after the review was closed, and what
+ * one had been asked stood in the inbox when it was done.
+ */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { listDuties } from '#contract/party-life/duties'
+import * as life from '#contract/party-life/anniversaries'
+import { listNotifications } from '#contract/portal/notifications'
+import * as reviews from '#contract/party-life/reviews'
+import { listMyTasks } from '#contract/portal/tasks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { dayOf } from '#rules'
+import { vote } from '../../../test/voter.ts'
+
+const year = dayOf(new Date()).slice(0, 4)
+const branch = '甲村党支部'
+
+let place: OpenTestHouse
+let secretary: Person
+let recorder: Person
+let member: Person
+let ids: string[]
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  ids = await place.addMembers(branch, 7)
+  const [first = '', second = '', third = ''] = ids
+  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: first })
+  recorder = await place.signIn('RECORDER', branch, { name: '白云芬', memberId: second })
+  member = await place.signIn('MEMBER', branch, { name: '盘文亮', memberId: third })
+})
+afterAll(() => place.close())
+
+const at = <More extends object>(more: More) => ({ organisationId: place.node(branch).id, year, ...more })
+const see = () => secretary.call(reviews.getReview, { params: at({}) })
+const turnsOf = async (person: Person) => (await person.call(listMyTasks)).items.map(({ kind }) => kind.replace('reviews.', ''))
+const toldTo = async (person: Person, kind: string) =>
+  (await person.call(listNotifications)).items.filter((one) => one.kind === kind).length
+const votes = (qualified: number) => ({ EXCELLENT: 0, QUALIFIED: qualified, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })
+const nameOf = async (id: string | undefined) => (await see()).people.find(({ memberId }) => memberId === id)?.name
+
+async function enter(by: Person, of: readonly string[]): Promise<void> {
+  const rows = of.map((memberId) => ({ memberId, paper: votes(5), masses: votes(0) }))
+  await by.call(reviews.putTallies, { params: at({}), body: { massVoters: 0, rows } })
+}
+
+async function write(by: Person, memberId: string, opinion = '能履行党员义务。'): Promise<void> {
+  const version = (await see()).people.find((person) => person.memberId === memberId)?.version ?? 0
+  await by.call(reviews.putOpinion, { params: at({ memberId }), body: { grade: 'QUALIFIED', opinion, version } })
+}
+
+describe('whose turn it is', () => {
+  test('every member is asked to write about themselves and to vote, until they have', async () => {
+    await secretary.call(reviews.putReview, { params: at({}), body: {} })
+    expect(await turnsOf(member)).toEqual([])
+    await secretary.call(reviews.openRatings, { params: at({}), body: { version: 1 } })
+    for (const person of [member, secretary, recorder]) expect(await turnsOf(person)).toEqual(['ASSESS', 'VOTE'])
+    await member.call(reviews.putMyAssessment, { params: { year }, body: { text: '护边没有缺过班。' } })
+    expect(await turnsOf(member)).toEqual(['VOTE'])
+    for (const person of [member, secretary, recorder]) {
+      const others = ids.filter((memberId) => memberId !== person.memberId)
+      await vote(
+        person,
+        place.stranger,
+        at({}),
+        others.map((memberId) => ({ memberId, grade: 'QUALIFIED' as const })),
+      )
+    }
+    expect(await turnsOf(member)).toEqual([])
+    expect((await member.call(life.getMyLife)).review).toMatchObject({ cast: true, destroyed: false })
+  })
+
+  test('whose ballot was destroyed is asked to vote on paper', async () => {
+    const { version } = await see()
+    await secretary.call(reviews.closeRatings, { params: at({}), body: { version, withoutPhones: true } })
+    expect(await turnsOf(member)).toEqual(['ON_PAPER'])
+    expect((await member.call(life.getMyLife)).review).toMatchObject({ cast: false, destroyed: true })
+  })
+
+  test('votes on whoever enters them are left to somebody else, who is told until it is done', async () => {
+    expect(await turnsOf(recorder)).toEqual(['ON_PAPER', 'TALLY', 'OPINE'])
+    await enter(
+      secretary,
+      ids.filter((id) => id !== secretary.memberId),
+    )
+    const { items } = await recorder.call(listMyTasks)
+    expect(items.find(({ kind }) => kind === 'reviews.TALLY')?.title.zh).toBe(`录入票数：${await nameOf(secretary.memberId)}`)
+    expect(await turnsOf(secretary)).toEqual(['ON_PAPER', 'OPINE'])
+    expect(await toldTo(recorder, 'reviews.toTally')).toBe(1)
+    await enter(recorder, [secretary.memberId])
+    expect(await turnsOf(recorder)).toEqual(['ON_PAPER', 'OPINE'])
+    expect(await toldTo(recorder, 'reviews.toTally')).toBe(0)
+  })
+
+  test('the secretary is told when the last opinion is written, and closes the review', async () => {
+    for (const id of ids) if (id !== secretary.memberId) await write(secretary, id)
+    expect(await turnsOf(secretary)).toEqual(['ON_PAPER'])
+    expect(await toldTo(recorder, 'reviews.toAssess')).toBe(1)
+    await write(recorder, secretary.memberId)
+    expect(await toldTo(recorder, 'reviews.toAssess')).toBe(0)
+    expect(await turnsOf(recorder)).toEqual(['ON_PAPER'])
+    expect(await turnsOf(secretary)).toEqual(['ON_PAPER', 'CLOSE'])
+    expect(await toldTo(secretary, 'reviews.toClose')).toBe(1)
+
+    // One that is taken back takes that back too.
+    await write(recorder, secretary.memberId, '')
+    expect(await turnsOf(secretary)).toEqual(['ON_PAPER'])
+    expect(await toldTo(secretary, 'reviews.toClose')).toBe(0)
+    await write(recorder, secretary.memberId)
+    expect(await toldTo(secretary, 'reviews.toClose')).toBe(1)
+  })
+
+  test('with the review closed nothing is asked any more, and the duty of the year is met', async () => {
+    const owed = async () => {
+      await place.catchUp()
+      const { items } = await secretary.call(listDuties, {
+        params: { organisationId: at({}).organisationId },
+        query: { ruleId: 'LIFE-REVIEW' },
+      })
+      return items.find(({ period }) => period === year)
+    }
+    expect(await owed()).toMatchObject({ required: 1, done: 0 })
+    await secretary.call(reviews.closeReview, { params: at({}), body: { version: (await see()).version } })
+    for (const person of [member, secretary, recorder]) expect(await turnsOf(person)).toEqual([])
+    expect(await toldTo(secretary, 'reviews.toClose')).toBe(0)
+    expect(await owed()).toMatchObject({ state: 'MET', done: 1, gatheringIds: [] })
+  })
+})

@@ -1,0 +1,85 @@
+/**
+ * Whose turn it is, as 今天 asks: read from what is on record, so that a turn ends when the thing is done, whoever did it. Whether somebody
+ * has voted is known by their token alone; who voted on paper is known to nobody but themselves.
+ */
+import { holds } from '#contract/roles'
+import { byName } from '#modules/directory/areas'
+import { type Context, sql } from '#platform'
+import { findSelf } from './mine.ts'
+import { areDestroyed, ofReview, type Stored } from './read.ts'
+
+/**
+ * 写自评 · 投互评票 · 改投纸质票 · 录入票数 · 写评定意见 · 结束评议.
+ * ON_PAPER: the ballots from phones were destroyed, one's own among them.
+ */
+export interface Turn {
+  turn: 'ASSESS' | 'VOTE' | 'ON_PAPER' | 'TALLY' | 'OPINE' | 'CLOSE'
+  organisationId: string
+  /** That is reviewed, `2026`. */
+  year: string
+  /** Whose votes or opinions are lacking. */
+  names: string[]
+}
+
+type Turns = Turn[]
+type Open = Pick<Stored, 'county' | 'organisationId' | 'year' | 'state' | 'ballots'>
+
+/** In the post of the context, or without one as a member. */
+export const myTurns = (ctx: Context): Promise<Turns> => (ctx.caller.post === null ? asMember(ctx) : inOffice(ctx))
+
+/** The review of a branch that members are asked for now. */
+const findOpen = (ctx: Context, branch: { county: string; id: string }): Promise<Open | undefined> =>
+  ctx.find(sql<Open>`
+    select county, organisation_id, year, state, ballots from reviews.review
+    where county = ${branch.county} and organisation_id = ${branch.id} and state <> 'CLOSED' order by year desc limit 1`)
+
+async function asMember(ctx: Context): Promise<Turns> {
+  const self = findSelf(ctx)
+  const review = self && (await findOpen(ctx, self.branch))
+  if (review === undefined || review.state === 'PREPARING') return []
+  const mine = sql`${ofReview(review)} and member_id = ${self?.memberId}`
+  const own = await ctx.find(sql<{ assessed: boolean; voted: boolean }>`
+    select assessment_sealed is not null as assessed, exists (select from reviews.voter where ${mine}) as voted from reviews.person where ${mine}`)
+  if (own === undefined) return []
+  const { organisationId, year, state } = review
+  const turn = (name: Turns[number]['turn'], isMine: boolean): Turns => (isMine ? [{ turn: name, organisationId, year, names: [] }] : [])
+  return [
+    ...turn('ASSESS', state === 'RATING' && !own.assessed),
+    ...turn('VOTE', state === 'RATING' && !own.voted),
+    ...turn('ON_PAPER', own.voted && areDestroyed(review)),
+  ]
+}
+
+interface Person {
+  memberId: string
+  name: string
+  tallied: boolean
+  written: boolean
+}
+
+/** Nobody enters votes or writes an opinion about themselves, so each is asked for what the others lack. */
+async function inOffice(ctx: Context): Promise<Turns> {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'write:review')) return []
+  const review = await findOpen(ctx, post.node)
+  if (review === undefined || review.state === 'PREPARING') return []
+  const people = await ctx.query(sql<Person>`
+    select member_id, name, paper is not null as tallied, opinion_sealed is not null and (probationary or grade is not null) as written
+    from reviews.person where ${ofReview(review)} order by member_id`)
+  const { organisationId, year, state } = review
+  const others = people.toSorted(byName).filter(({ memberId }) => memberId !== ctx.account.subjectId)
+  const turn = (name: Turns[number]['turn'], lacking: readonly Person[]): Turns =>
+    lacking.length === 0 ? [] : [{ turn: name, organisationId, year, names: lacking.map((person) => person.name) }]
+  const onPaper = areDestroyed(review) || people.some(({ tallied }) => tallied)
+  const untallied = onPaper ? others.filter(({ tallied }) => !tallied) : []
+  if (state === 'RATING') return turn('TALLY', untallied)
+  const isWritten = people.every(({ written }) => written)
+  return [
+    ...turn('TALLY', untallied),
+    ...turn(
+      'OPINE',
+      others.filter(({ written }) => !written),
+    ),
+    ...(isWritten && holds(post.role, 'decide:review') ? [{ turn: 'CLOSE' as const, organisationId, year, names: [] }] : []),
+  ]
+}

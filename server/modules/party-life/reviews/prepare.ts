@@ -1,0 +1,100 @@
+/** The preparation: which meeting it is done at, what is done before it, and who is reviewed. */
+import type { BodyOf } from '#contract/operation'
+import type { putPreparation } from '#contract/party-life/reviews'
+import { heldSegments } from '#modules/party-life/meetings'
+import { type RosterMember, rosterOf } from '#modules/directory/members'
+import { type Context, DomainError, type Node, put, sql, wrong } from '#platform'
+import { addMonths, dayOf } from '#rules'
+import { setUpBox } from './ballotBox.ts'
+import type { Keeper } from './ballotStore.ts'
+import { find, ofReview, type Stored, stored } from './read.ts'
+import { assertMay } from './states.ts'
+import { tellReviewed } from './notifications.ts'
+
+/** Organisations whose members review each other. */
+const reviewing = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
+
+/** Begins the review of a year, or names another meeting. The same request twice is the same review once. @throws DomainError KIND_NOT_APPLICABLE, WRONG_STATE, INVALID */
+export async function prepare(ctx: Context, branch: Node, year: string, { gatheringId }: { gatheringId: string | null }): Promise<void> {
+  if (!reviewing.includes(branch.kind)) {
+    throw new DomainError('KIND_NOT_APPLICABLE', {
+      sentence: {
+        zh: `${branch.name}不直接开展民主评议，请在党员所在的党支部办理。`,
+        en: `${branch.name} reviews no members itself; do this in the branch they belong to.`,
+      },
+    })
+  }
+  if (year > dayOf(ctx.now).slice(0, 4))
+    throw wrong('INVALID', 'path.year', '还没有到这一年，请选今年或以前。', 'That year has not come; choose this one or an earlier one.')
+  const before = await find(ctx, branch, year, true)
+  if (before?.gatheringId === gatheringId) return
+  if (before !== undefined) assertMay('prepare', before.state)
+  if (gatheringId !== null) await checkGathering(ctx, branch, year, gatheringId)
+  await ctx.query(sql`
+    insert into reviews.review (county, organisation_id, year, path, state, gathering_id)
+    values (${branch.county}, ${branch.id}, ${year}, ${branch.path}, 'PREPARING', ${gatheringId})
+    on conflict (county, organisation_id, year) do update set gathering_id = excluded.gathering_id, version = reviews.review.version + 1`)
+  if (before === undefined) await fixRoster(ctx, branch, year)
+  ctx.happened(before === undefined ? 'reviews.review.begun' : 'reviews.review.prepared', branch, branch.id, { data: { year } })
+}
+
+/** The meeting is on record in this branch, as an organisational-life meeting or a review, in that year or the first months after it. */
+async function checkGathering(ctx: Context, branch: Node, year: string, gatheringId: string): Promise<void> {
+  const held = await heldSegments(ctx, branch.county, [branch.id], `${year}-01-01`, addMonths(`${year}-12-31`, 6))
+  const fits = held.some((one) => one.gatheringId === gatheringId && (one.kind === 'ORG_LIFE_MEETING' || one.kind === 'DEMOCRATIC_REVIEW'))
+  if (fits) return
+  const zh = `请选择本支部${year}年度已经确认记录的组织生活会或民主评议。`
+  throw wrong(
+    'INVALID',
+    'body.gatheringId',
+    zh,
+    'Choose an organisational-life meeting or a review of this branch whose record is confirmed.',
+  )
+}
+
+/** Those on the roster of today are reviewed; what somebody already wrote about themselves stays. @returns them */
+async function fixRoster(ctx: Context, branch: Node, year: string): Promise<RosterMember[]> {
+  const members = await rosterOf(ctx, branch)
+  const ids = members.map(({ memberId }) => memberId)
+  const review = { county: branch.county, organisationId: branch.id, year }
+  await ctx.query(sql`delete from reviews.person where ${ofReview(review)} and not (member_id = any(${ids}::uuid[]))`)
+  const people = members.map(({ memberId, name, probationary }) => ({ ...review, memberId, path: branch.path, name, probationary }))
+  await ctx.query(put('reviews.person', ['county', 'organisationId', 'year', 'memberId'], people))
+  await ctx.query(sql`update reviews.review set people = ${members.length} where ${ofReview(review)}`)
+  return members
+}
+
+/** One step of the preparation. */
+export async function prepareStep(
+  ctx: Context,
+  branch: Node,
+  year: string,
+  { step, doneOn, note }: BodyOf<typeof putPreparation>,
+): Promise<void> {
+  const review = await stored(ctx, branch, year, true)
+  const before = review.preparation[step]
+  if ((before?.doneOn ?? null) === doneOn && (before?.note ?? '') === note) return
+  assertMay('prepare', review.state)
+  if (doneOn !== null && doneOn > dayOf(ctx.now))
+    throw wrong('INVALID', 'body.doneOn', '日期在将来，做完再记。', 'That day lies ahead; note it when it is done.')
+  await ctx.query(sql`
+    update reviews.review set preparation = preparation || ${JSON.stringify({ [step]: { doneOn, note } })}::jsonb, version = version + 1 where ${ofReview(review)}`)
+  ctx.happened('reviews.review.prepared', branch, branch.id, { data: { year, step } })
+}
+
+/** Opens the ratings: the roster of the day is fixed, and everybody on it is told once. @throws DomainError STALE_VERSION, WRONG_STATE */
+export async function open(ctx: Context, keeper: Keeper, branch: Node, year: string, version: number): Promise<void> {
+  const review = await stored(ctx, branch, year, true)
+  if (review.state === 'RATING' && version < review.version) return
+  assertMay('open', review.state)
+  checkVersion(review, version)
+  const members = await fixRoster(ctx, branch, year)
+  await ctx.query(sql`update reviews.review set state = 'RATING', version = version + 1 where ${ofReview(review)}`)
+  await setUpBox(ctx, keeper, review)
+  await tellReviewed(ctx, branch, year, members, 'opened')
+  ctx.happened('reviews.review.opened', branch, branch.id, { data: { year } })
+}
+
+export function checkVersion(review: Stored, version: number): void {
+  if (review.version !== version) throw new DomainError('STALE_VERSION')
+}

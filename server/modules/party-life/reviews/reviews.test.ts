@@ -1,0 +1,391 @@
+/**
+ * Given a branch of eleven, its secretary and its recorder: a review from preparation to the letters and a correction after it, the box
+ * nobody looks into (more of it in ballotBox.test.ts), promises, talks without content, political birthdays.
+ *
+ * Seen to fail: with the purpose taken from the contract, with a third rounded up.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { listNotifications } from '#contract/portal/notifications'
+import * as meetings from '#contract/party-life/meetings'
+import * as recording from '#contract/party-life/record'
+import * as attendance from '#contract/party-life/attendance'
+import * as reviews from '#contract/party-life/reviews'
+import * as cases from '#contract/core/cases'
+import * as life from '#contract/party-life/anniversaries'
+import { getMyMember } from '#contract/directory/members'
+import { listMyTasks } from '#contract/portal/tasks'
+import * as talks from '#contract/party-life/talks'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { setSeats } from '#modules/directory/organisations'
+import { sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { readPdf } from '../../../test/pdf.ts'
+import { paperOf, transferMember } from '../../../test/transfer.ts'
+import { vote } from '../../../test/voter.ts'
+import { earlierToday } from '../../../test/gathering.ts'
+
+const today = dayOf(new Date())
+const year = today.slice(0, 4)
+const branch = '甲村党支部'
+
+let place: OpenTestHouse
+let secretary: Person
+let recorder: Person
+let superior: Person
+let members: Person[]
+let ids: string[]
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  ids = await place.addMembers(branch, 11)
+  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: id(0) })
+  recorder = await place.signIn('RECORDER', branch, { name: '白云芬', memberId: id(1) })
+  superior = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  members = []
+  for (const memberId of ids) members.push(await place.signIn('MEMBER', branch, { name: `党员${memberId.slice(0, 4)}`, memberId }))
+  const seat = (role: '书记' | '组织委员', memberId: string) => ({
+    role,
+    memberId,
+    name: '-',
+    from: '2024-01-01',
+    until: null,
+    source: 'ELECTED' as const,
+  })
+  await place.inside(async (ctx) => {
+    await ctx.query(sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on, extended_to, seats)
+      values (${place.node(branch).id}, 1, '2024-01-01', '2029-01-01', null, '[]'::jsonb) on conflict do nothing`)
+    await setSeats(ctx, [{ organisationId: place.node(branch).id, seats: [seat('书记', id(0)), seat('组织委员', id(1))] }])
+  })
+})
+afterAll(() => place.close())
+
+const id = (n: number): string => ids[n] ?? ''
+const member = (n: number): Person => members[n] ?? place.stranger
+const inBranch = <More extends object>(more: More) => ({ organisationId: place.node(branch).id, ...more })
+const at = <More extends object>(more: More) => inBranch({ year, ...more })
+const see = (by: Person = secretary) => by.call(reviews.getReview, { params: at({}) })
+const votes = (excellent: number, qualified: number) => ({
+  EXCELLENT: excellent,
+  QUALIFIED: qualified,
+  BASICALLY_QUALIFIED: 0,
+  UNQUALIFIED: 0,
+})
+/** Gives everybody else the same grade; null abstains. */
+const cast = (n: number, grade: (typeof reviews.grades)[number] | null = 'QUALIFIED', by = member(n)) =>
+  vote(
+    by,
+    place.stranger,
+    at({}),
+    ids.filter((_, other) => other !== n).map((memberId) => ({ memberId, grade })),
+  )
+const rowsOf = (table: string) => place.inside((ctx) => ctx.query(sql<Record<string, unknown>>`select * from ${sql.table(table)}`))
+
+describe('a review', () => {
+  test('is begun once, with the roster of the branch, and its preparation is what the rule asks', async () => {
+    const begun = await recorder.call(reviews.putReview, { params: at({}), body: {} })
+    expect(begun).toMatchObject({ state: 'PREPARING', version: 1, ballots: 0, gathering: null })
+    expect(begun.people).toHaveLength(11)
+    expect(begun.preparation.map(({ step }) => step)).toEqual(['STUDY', 'TALKS', 'OPINIONS', 'SELF_CHECK'])
+    expect(await recorder.call(reviews.putReview, { params: at({}), body: {} })).toMatchObject({ version: 1 })
+    const studied = await recorder.call(reviews.putPreparation, {
+      params: at({}),
+      body: { step: 'STUDY', doneOn: today, note: '学党章' },
+    })
+    expect(studied.preparation[0]).toMatchObject({ doneOn: today, note: '学党章' })
+
+    const township = { organisationId: place.node('甲镇党委').id, year }
+    const office = await place.signIn('BRANCH_SECRETARY', '甲镇党委')
+    expect(await office.refusal(reviews.putReview, { params: township, body: {} })).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
+    const ahead = { ...at({}), year: String(Number(year) + 1) }
+    expect(await secretary.refusal(reviews.putReview, { params: ahead, body: {} })).toMatchObject({
+      status: 400,
+      fields: [{ path: 'path.year' }],
+    })
+    expect(await secretary.refusal(reviews.putReview, { params: at({}), body: { gatheringId: randomUUID() } })).toMatchObject({
+      fields: [{ path: 'body.gatheringId' }],
+    })
+  })
+
+  test('opens to the members, who are told once; what they write about themselves is sealed', async () => {
+    expect(await recorder.refusal(reviews.openRatings, { params: at({}), body: { version: 2 } })).toMatchObject({ status: 403 })
+    const { version } = await see()
+    const opened = await secretary.call(reviews.openRatings, { params: at({}), body: { version } })
+    expect(opened.state).toBe('RATING')
+    expect((await secretary.call(reviews.openRatings, { params: at({}), body: { version } })).version).toBe(opened.version)
+    const { items } = await member(3).call(listNotifications)
+    expect(items.filter(({ kind }) => kind === 'reviews.notice')).toHaveLength(1)
+
+    const text = '护边没有缺过班，不足是学习不够。'
+    await member(3).call(reviews.putMyAssessment, { params: { year }, body: { text, ownGrade: 'QUALIFIED' } })
+    expect((await member(3).call(life.getMyLife)).review).toMatchObject({
+      assessment: text,
+      ownGrade: 'QUALIFIED',
+      cast: false,
+      mine: true,
+    })
+    expect((await see()).people.find(({ memberId }) => memberId === id(3))).toMatchObject({ assessed: true })
+    const stored = await place.inside((ctx) =>
+      ctx.query(sql<{ sealed: Buffer | null }>`select assessment_sealed as sealed from reviews.person`),
+    )
+    expect(stored.some(({ sealed }) => sealed?.includes(text))).toBe(false)
+  })
+
+  test('takes one ballot of each member, on whatever phone and in whatever post', async () => {
+    await cast(2, 'EXCELLENT')
+    await expect(cast(2, 'UNQUALIFIED')).rejects.toThrow('TOKEN_TAKEN')
+    // Acting as secretary one is still oneself; a blank ballot abstains.
+    await cast(0, null, secretary)
+    await expect(cast(0)).rejects.toThrow('TOKEN_TAKEN')
+    const guest = await place.signIn('MEMBER', '乙村党支部', { memberId: randomUUID() })
+    await expect(cast(4, 'EXCELLENT', guest)).rejects.toThrow('404')
+    const shown = await see()
+    expect(shown).toMatchObject({ tokens: 2, ballots: 2 })
+    expect(shown.people.every(({ peers }) => peers === null)).toBe(true)
+    expect((await member(2).call(life.getMyLife)).review).toMatchObject({ cast: true })
+  })
+
+  test('counts nothing that would tell who wrote what, then counts once and empties the box', async () => {
+    const { version } = await see()
+    expect(await secretary.refusal(reviews.closeRatings, { params: at({}), body: { version } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
+    for (const n of [4, 5, 6]) await cast(n)
+    // Seen to fail: the blank ballot was one of the five.
+    expect(await secretary.refusal(reviews.closeRatings, { params: at({}), body: { version } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
+    await cast(7)
+
+    const rows = ids.map((memberId) => ({ memberId, paper: votes(1, 4), masses: votes(2, 7) }))
+    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 8, rows } })).toMatchObject({
+      code: 'VOTES_DO_NOT_ADD_UP',
+      fields: [{ path: 'body.rows.0.masses' }],
+    })
+    const tooMany = rows.map((row) => ({ ...row, paper: votes(7, 5) }))
+    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: tooMany } })).toMatchObject({
+      fields: [{ path: 'body.rows.0.paper' }],
+    })
+    // Seen to fail: the secretary wrote votes for himself, and added some once he knew those of the phones.
+    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows } })).toMatchObject({
+      code: 'SAME_PERSON',
+    })
+    const [own, others] = [1, 0].map((is) => rows.filter(({ memberId }) => Number(memberId === recorder.memberId) === is))
+    await recorder.call(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: others ?? [] } })
+    const entered = await secretary.call(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: own ?? [] } })
+    expect((await recorder.call(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows } })).version).toBe(entered.version)
+    const giveUp = { params: at({}), body: { version: entered.version, withoutPhones: true } }
+    expect(await secretary.refusal(reviews.closeRatings, giveUp), 'good ballots are not destroyed').toMatchObject({ code: 'WRONG_STATE' })
+
+    const counted = await secretary.call(reviews.closeRatings, { params: at({}), body: { version: entered.version } })
+    expect(counted.state).toBe('OPINION')
+    // Paper 1 + 4, phones: excellent by one, qualified by four, one blank; for each the same, whoever voted.
+    expect(new Set(counted.people.map(({ peers }) => JSON.stringify(peers)))).toEqual(new Set([JSON.stringify(votes(2, 8))]))
+    expect(counted).toMatchObject({ tokens: 6, ballots: 6 })
+    const later = [{ memberId: id(2), paper: votes(6, 0), masses: votes(2, 7) }]
+    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: later } })).toMatchObject({
+      fields: [{ path: 'body.rows.0.paper' }],
+    })
+    await expect(cast(8)).rejects.toThrow('404')
+    expect((await see(superior)).people.every(({ peers, masses, paper }) => peers === null && masses === null && paper === null)).toBe(true)
+  })
+
+  test('is closed when everybody has grade and opinion, and “优秀” for more than a third is reasoned', async () => {
+    const write = async (n: number, grade: (typeof reviews.grades)[number], opinion = '能履行党员义务。') => {
+      const version = (await see()).people.find(({ memberId }) => memberId === id(n))?.version ?? 0
+      const asked = { params: at({ memberId: id(n) }), body: { grade, opinion, version } }
+      return (n === 0 ? recorder : secretary).call(reviews.putOpinion, asked)
+    }
+    // Seen to fail as it was: the secretary wrote his own grade.
+    const own = { params: at({ memberId: id(0) }), body: { grade: 'EXCELLENT' as const, opinion: '优秀。', version: 1 } }
+    expect(await secretary.refusal(reviews.putOpinion, own)).toMatchObject({ code: 'SAME_PERSON' })
+    await write(5, 'QUALIFIED')
+    expect((await recorder.call(listNotifications)).items.filter(({ kind }) => kind === 'reviews.toAssess')).toHaveLength(1)
+    await write(0, 'EXCELLENT')
+    const { version } = await see()
+    const early = await secretary.refusal(reviews.closeReview, { params: at({}), body: { version } })
+    expect(early).toMatchObject({ code: 'REVIEW_INCOMPLETE' })
+    for (let n = 1; n < 11; n += 1) await write(n, n < 4 ? 'EXCELLENT' : 'QUALIFIED')
+    const shown = await see()
+    expect(shown.quota).toMatchObject({ met: false, most: 3, excellent: 4 })
+    expect(shown.quota.sentence.zh).toContain('11＜4×3')
+    expect(shown.noDecision.zh).toContain('不是对党籍的处理')
+    const refused = await secretary.refusal(reviews.closeReview, { params: at({}), body: { version: shown.version } })
+    expect(refused).toMatchObject({ code: 'TOO_MANY_EXCELLENT', fields: [{ path: 'body.overReason' }] })
+    await write(3, 'QUALIFIED')
+    const closed = await secretary.call(reviews.closeReview, { params: at({}), body: { version: (await see()).version } })
+    expect(closed).toMatchObject({ state: 'CLOSED', closedOn: today, closedByName: '李阿普', quota: { met: true } })
+    expect((await secretary.call(reviews.closeReview, { params: at({}), body: { version: shown.version } })).version).toBe(closed.version)
+    expect(
+      await recorder.refusal(reviews.putTallies, {
+        params: at({}),
+        body: { massVoters: 20, rows: [{ memberId: id(1), paper: votes(0, 0), masses: votes(0, 0) }] },
+      }),
+    ).toMatchObject({ code: 'WRONG_STATE' })
+  })
+
+  test('gives each a letter of their own; papers open to the secretary only with a purpose, which the member sees', async () => {
+    const letter = await member(3).call(reviews.getMyLetter, { params: { year } })
+    expect(letter).toMatchObject({ grade: 'QUALIFIED', opinion: '能履行党员义务。', amendments: [] })
+    expect(letter.peers.zh).toContain('优秀')
+    const open = { params: at({ memberId: id(3) }) }
+    expect(await secretary.refusal(reviews.openPapers, open)).toMatchObject({ code: 'PURPOSE_NEEDED' })
+    expect(await recorder.refusal(reviews.openPapers, { ...open, purpose: '看看' })).toMatchObject({ status: 403 })
+    const papers = await secretary.call(reviews.openPapers, { ...open, purpose: '打印反馈意见书' })
+    expect(papers).toMatchObject({ assessment: '护边没有缺过班，不足是学习不够。', opinion: '能履行党员义务。', letter: { year } })
+    const looked = await place.inside((ctx) =>
+      ctx.query(sql<{ purpose: string | null }>`
+      select purpose from platform.audit where operation = 'reviews.openPapers' and subject_id = ${id(3)}`),
+    )
+    expect(looked).toEqual([{ purpose: '打印反馈意见书' }])
+  })
+
+  test('is corrected afterwards only in sight: the old stays beside the new', async () => {
+    const params = at({ amendmentId: randomUUID() })
+    const body = { memberId: id(3), field: 'grade' as const, new: 'EXCELLENT', reason: '漏计了两张票' }
+    expect(await secretary.refusal(reviews.amendReview, { params, body: { ...body, new: '很好' } })).toMatchObject({
+      fields: [{ path: 'body.new' }],
+    })
+    await secretary.call(reviews.amendReview, { params, body })
+    expect((await secretary.call(reviews.amendReview, { params, body })).people.find(({ memberId }) => memberId === id(3))).toMatchObject({
+      amended: 1,
+    })
+    expect(await secretary.refusal(reviews.amendReview, { params, body: { ...body, reason: '别的' } })).toMatchObject({ code: 'ID_TAKEN' })
+    const { grade, amendments } = await member(3).call(reviews.getMyLetter, { params: { year } })
+    expect(grade).toBe('EXCELLENT')
+    expect(amendments).toMatchObject([{ field: 'grade', old: 'QUALIFIED', new: 'EXCELLENT', reason: '漏计了两张票', byName: '李阿普' }])
+  })
+})
+
+test('a promise is open to the branch, followed, and closed with a sentence; nobody waits for it and nothing counts it', async () => {
+  const caseId = randomUUID()
+  const said = { text: '每月到界碑段巡护两次', dueOn: `${year}-12-31` }
+  const body = { procedure: 'promise', version: 1, answers: said }
+  const step = (name: string, answers: object) => ({ step: name, answers: { ...answers }, seen: 9 })
+  // Whoever it names, it is one's own.
+  const forAnother = { ...body, answers: { ...said, member: { memberId: id(4), name: '别人' } } }
+  const made = await member(2).call(cases.openMyCase, { params: { caseId }, body: forAnother })
+  expect(made).toMatchObject({ state: 'OPEN', waitsFor: [], entries: [{ answers: { ...said, member: { memberId: id(2) } } }] })
+  await member(2).call(cases.openMyCase, { params: { caseId }, body })
+  expect(await member(4).refusal(cases.openMyCase, { params: { caseId }, body })).toMatchObject({ code: 'ID_TAKEN' })
+  const note = { params: inBranch({ caseId, entryId: randomUUID() }), body: step('follow', { note: '十月去了两次' }) }
+  await recorder.call(cases.takeStep, note)
+  const closing = { params: { caseId, entryId: randomUUID() }, body: step('close', { closing: '全年巡护二十五次' }) }
+  expect(await member(4).refusal(cases.moveMyCase, closing)).toMatchObject({ status: 404 })
+  const list = async (by: Person, query: object = {}) =>
+    (await by.call(cases.listCases, { params: inBranch({}), query: { view: 'all', procedure: 'promise', filed: year, ...query } })).items
+  const names = ({ steps }: { steps: readonly { step: string }[] }) => steps.map(({ step: name }) => name)
+  const [mine] = (await member(2).call(cases.listMyCases)).items
+  expect(mine === undefined ? [] : names(mine)).toEqual(['follow', 'close'])
+  expect((await list(recorder)).map(names), 'for a member without a phone').toEqual([['follow', 'close']])
+  expect((await list(member(9))).map(names)).toEqual([[]])
+  expect((await member(2).call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.'))).toEqual([])
+  expect(await list(secretary, { view: 'open' })).toEqual([])
+  expect(await member(2).call(cases.moveMyCase, closing)).toMatchObject({ state: 'CLOSED', end: 'done' })
+  expect(await list(member(9))).toMatchObject([{ said, stateWords: { zh: '已结束' } }])
+  const { entries } = await member(9).call(cases.getCase, { params: inBranch({ caseId }) })
+  expect(entries.map(({ by, answers }) => [by.zh, Object.values(answers)[0]]).slice(1)).toEqual([
+    ['白云芬', '十月去了两次'],
+    [`党员${id(2).slice(0, 4)}`, '全年巡护二十五次'],
+  ])
+  const stranger = await place.signIn('MEMBER', '乙村党支部')
+  expect(await stranger.refusal(cases.listCases, { params: inBranch({}), query: { procedure: 'promise' } })).toMatchObject({ status: 404 })
+})
+
+test('the branch writes down what a member without a phone promises', async () => {
+  const caseId = randomUUID()
+  const roster = (await recorder.call(life.getMyLife)).branch
+  const answers = { text: '清扫活动室', member: roster.find(({ memberId }) => memberId === id(6)) }
+  await recorder.call(cases.openCase, { params: inBranch({ caseId }), body: { procedure: 'promise', version: 1, answers } })
+  const stranger = { ...answers, member: { memberId: randomUUID(), name: '别人' } }
+  expect(
+    await recorder.refusal(cases.openCase, {
+      params: inBranch({ caseId: randomUUID() }),
+      body: { procedure: 'promise', version: 1, answers: stranger },
+    }),
+  ).toMatchObject({ code: 'NOT_ON_ROSTER' })
+  expect(await member(6).call(cases.getMyCase, { params: { caseId } })).toMatchObject({ steps: [{ step: 'follow' }, { step: 'close' }] })
+})
+
+test('of a talk only the day and the pair are kept; what is still asked is told by name', async () => {
+  const talkId = randomUUID()
+  const talk = { day: today, memberId: id(1), otherMemberId: id(0) }
+  await recorder.call(talks.putTalk, { params: inBranch({ talkId }), body: talk })
+  await member(5).call(talks.putMyTalk, { params: { talkId: randomUUID() }, body: { day: today, otherMemberId: id(0) } })
+  await recorder.call(talks.putTalk, { params: inBranch({ talkId }), body: talk })
+  const { items, asked } = await secretary.call(talks.listTalks, { params: inBranch({}), query: { year } })
+  expect(items).toHaveLength(2)
+  expect(asked.map(({ between, met }) => [between, met])).toEqual([
+    ['COMMITTEE', true],
+    ['COMMITTEE_MEMBER', false],
+    ['MEMBERS', false],
+  ])
+  const [row] = await rowsOf('reviews.talk')
+  expect(Object.keys(row ?? {}).sort()).toEqual([
+    'county',
+    'day',
+    'id',
+    'memberId',
+    'name',
+    'organisationId',
+    'otherMemberId',
+    'otherName',
+    'path',
+  ])
+  const wrong = (body: typeof talk) => recorder.refusal(talks.putTalk, { params: inBranch({ talkId: randomUUID() }), body })
+  expect(await wrong({ ...talk, day: addDays(today, 2) })).toMatchObject({ code: 'TIMES_IMPOSSIBLE' })
+  expect(await wrong({ ...talk, otherMemberId: id(1) })).toMatchObject({ code: 'SAME_PERSON' })
+  expect(await wrong({ ...talk, otherMemberId: randomUUID() })).toMatchObject({ code: 'NOT_ON_ROSTER' })
+  for (let n = 0; n < 2; n += 1) await recorder.call(talks.removeTalk, { params: inBranch({ talkId }) })
+  expect((await secretary.call(talks.listTalks, { params: inBranch({}), query: { year } })).items).toHaveLength(1)
+})
+
+test('a political birthday is the day of joining; an oath is noted on a gathering on record', async () => {
+  // The members of the test joined on 1 July 2005.
+  const { birthdays } = await recorder.call(life.getPartyDays, { params: inBranch({}), query: { month: `${year}-07` } })
+  expect(birthdays).toHaveLength(11)
+  expect(birthdays[0]).toMatchObject({ day: `${year}-07-01`, years: Number(year) - 2005 })
+  expect((await member(0).call(life.getMyLife)).birthday).toMatchObject({ joinedOn: '2005-07-01' })
+  const gatheringId = randomUUID()
+  const of = { params: inBranch({ gatheringId }) }
+  expect(await recorder.refusal(life.putOath, { ...of, body: {} })).toMatchObject({ status: 404 })
+  const start = earlierToday()
+  await recorder.call(meetings.putGathering, {
+    ...of,
+    body: { title: '主题党日：重温入党誓词', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }], mode: 'ONSITE', plannedStart: start },
+  })
+  const { version } = await recorder.call(meetings.startGathering, { ...of, body: { at: start } })
+  const called = await recorder.call(attendance.putAttendance, {
+    ...of,
+    body: { rows: ids.map((memberId) => ({ memberId, state: 'PRESENT_ONSITE' as const, deviceAt: start })) },
+  })
+  expect(called.version).toBeGreaterThanOrEqual(version)
+  const recorded = await recorder.call(recording.putRecord, {
+    ...of,
+    body: {
+      actualStart: start,
+      actualEnd: new Date().toISOString(),
+      hostId: id(0),
+      agenda: [],
+      minutes: '重温入党誓词。',
+      version: called.version,
+    },
+  })
+  await secretary.call(recording.confirmGathering, { ...of, body: { version: recorded.version } })
+  await recorder.call(life.putOath, { ...of, body: { note: '由李阿普领誓' } })
+  const { oaths } = await recorder.call(life.getPartyDays, { params: inBranch({}), query: { month: today.slice(0, 7) } })
+  expect(oaths).toMatchObject([{ title: '主题党日：重温入党誓词', note: '由李阿普领誓' }])
+})
+
+test('grade and letter go along with a member, also when they move a second time', async () => {
+  const hand = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', name: string) => ({
+    who: await place.signIn(role, name),
+    at: place.node(name),
+  })
+  const [here, there] = [await hand('COMMITTEE_ADMIN', '甲镇党委'), await hand('COMMITTEE_ADMIN', '乙镇党委')]
+  const [first, second] = [await hand('BRANCH_SECRETARY', branch), await hand('BRANCH_SECRETARY', '丙村党支部')]
+  const who = { memberId: id(3), name: (await member(3).call(getMyMember))?.name ?? '' }
+  await transferMember(who, { branch: first, sender: here, receiver: there, home: second })
+  expect.soft((await member(3).call(life.getMyLife)).letters).toEqual([year])
+  expect
+    .soft((await member(3).ask(reviews.getMyLetter, { params: { year } })).body)
+    .toMatchObject({ grade: 'EXCELLENT', organisationName: branch })
+  const caseId = await transferMember(who, { branch: second, sender: there, receiver: here, home: first })
+  expect(readPdf(await paperOf(here, caseId, 'issue')).text).toContain(`已在转出前参加；${year}年度评为优秀。`)
+})

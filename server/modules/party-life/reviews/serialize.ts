@@ -1,0 +1,103 @@
+/** Showing a review: those who run it see who and how many, never a text and never a single ballot. */
+import type { z } from 'zod'
+import { preparations, Review } from '#contract/party-life/reviews'
+import { holds } from '#contract/roles'
+import { reviewMay } from '#contract/steps'
+import { aboutGatherings } from '#modules/party-life/meetings'
+import { type Context, type Node, type Sentence, sql } from '#platform'
+import { gradeIsNoDecision, preparationSteps, type When } from '#rules'
+import { countBallots } from './ballotBox.ts'
+import type { Keeper } from './ballotStore.ts'
+import { ofReview, peersOf, peopleOf, quotaOf, type Step, type Stored, type StoredPerson, stored } from './read.ts'
+import type { State } from './states.ts'
+import { listTalks } from './talks.ts'
+import { countTokens } from './tokens.ts'
+
+/** The whole of it, as the contract promises it. Numbers of votes are for those who run the review. @throws DomainError NOT_FOUND */
+export async function get(ctx: Context, keeper: Keeper, branch: Node, year: string): Promise<z.output<typeof Review>> {
+  const review = await stored(ctx, branch, year)
+  const people = await peopleOf(ctx, review)
+  const { post } = ctx.caller
+  const runs = post !== null && holds(post.role, 'write:review')
+  const [amended, tokens, ballots, lacking, gatherings] = await Promise.all([
+    ctx.query(sql<{ memberId: string; times: number }>`
+      select member_id, count(*)::int as times from reviews.amendment where ${ofReview(review)} group by 1`),
+    countTokens(ctx, review),
+    review.state === 'RATING' ? countBallots(ctx, keeper, review) : review.ballots,
+    runs && review.state !== 'CLOSED' ? lackingIn(ctx, branch, review, people) : [],
+    aboutGatherings(ctx, review.gatheringId === null ? [] : [{ county: branch.county, gatheringId: review.gatheringId }]),
+  ])
+  const { excellent, met, most, sentence, ruleId } = quotaOf(review, people)
+  const { county: _county, path: _path, gatheringId, preparation, people: _people, ...rest } = review
+  ctx.audit({ operation: 'reviews.getReview', county: branch.county, subjectId: branch.id, rows: people.length })
+  return {
+    ...rest,
+    organisationName: branch.name,
+    gathering: gatherings.get(gatheringId ?? '') ?? null,
+    preparation: stepsOf({ on: `${year}-01-01`, at: branch.county }).map((step) => ({
+      step,
+      doneOn: preparation[step]?.doneOn ?? null,
+      note: preparation[step]?.note ?? '',
+    })),
+    people: people.map((person) => ({
+      memberId: person.memberId,
+      name: person.name,
+      probationary: person.probationary,
+      assessed: person.assessmentSealed !== null,
+      paper: runs ? person.paper : null,
+      peers: runs ? peersOf(person) : null,
+      masses: runs ? person.masses : null,
+      grade: person.grade,
+      hasOpinion: person.opinionSealed !== null,
+      amended: amended.find(({ memberId }) => memberId === person.memberId)?.times ?? 0,
+      version: person.version,
+    })),
+    tokens,
+    ballots,
+    quota: { met, most, excellent, sentence, ruleId },
+    noDecision: gradeIsNoDecision().sentence,
+    lacking,
+    may: post === null ? [] : reviewMay(review.state, { role: post.role, isAtHome: post.node.id === branch.id }),
+  }
+}
+
+/** Where the branch says that all have talked, who has not; whose votes on paper are not entered while those of others are; before the end, what was left out. */
+async function lackingIn(
+  ctx: Context,
+  branch: Node,
+  { year, state, preparation }: Stored,
+  people: readonly StoredPerson[],
+): Promise<Sentence[]> {
+  const isDone = (step: Step) => typeof preparation[step]?.doneOn === 'string'
+  const { asked } = isDone('TALKS') ? await listTalks(ctx, branch, year) : { asked: [] }
+  const untallied = people.filter(({ paper }) => paper === null)
+  const unwritten = people.filter(({ assessmentSealed }) => assessmentSealed === null).length
+  const left = stepsOf({ on: `${year}-01-01`, at: branch.county }).filter((step) => !isDone(step))
+  const say = (isSo: boolean, zh: string, en: string): Sentence[] => (isSo ? [{ zh, en }] : [])
+  const names = untallied.map(({ name }) => name)
+  return [
+    ...asked.flatMap(({ met, sentence }) => (met ? [] : [sentence])),
+    ...say(
+      state === 'RATING' && untallied.length > 0 && untallied.length < people.length,
+      `${names.join('、')}的纸质票还没有录入，截止计票以后不能再录。`,
+      `The votes on paper on ${names.join(', ')} are not entered yet; after the count they cannot be.`,
+    ),
+    ...say(state === 'OPINION' && unwritten > 0, `还有 ${unwritten} 人没有写自评。`, `${unwritten} have not written about themselves.`),
+    ...say(
+      state === 'OPINION' && left.length > 0,
+      `这几步还没有做：${left.map((step) => preparations.words[step].zh).join('、')}。`,
+      `These steps were not taken: ${left.map((step) => preparations.words[step].en).join(', ')}.`,
+    ),
+  ]
+}
+
+const known: readonly Step[] = Review.shape.preparation.element.shape.step.options
+const stepsOf = (when: When): Step[] => preparationSteps(when).flatMap((step) => known.filter((one) => one === step))
+
+export async function list(ctx: Context, branch: Node) {
+  return {
+    items: await ctx.query(sql<{ year: string; state: State; people: number; closedOn: string | null }>`
+      select year, state, people, closed_on from reviews.review
+      where county = ${branch.county} and organisation_id = ${branch.id} order by year desc`),
+  }
+}

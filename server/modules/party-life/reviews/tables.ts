@@ -1,0 +1,25 @@
+import { amendedFields, grades, reviewStates } from '#contract/party-life/reviews'
+import type { Placement } from '#platform'
+
+export const tables: Placement[] = [
+  {
+    table: 'reviews.review',
+    placement: 'distributed',
+    by: 'county',
+    values: { state: reviewStates },
+    open: 'the life of an organisation, scoped by path; a member must see that the ratings are open',
+  },
+  {
+    table: 'reviews.person',
+    placement: 'distributed',
+    by: 'county',
+    values: { grade: grades },
+    sealed: [{ column: 'assessment_sealed' }, { column: 'opinion_sealed' }],
+  },
+  { table: 'reviews.amendment', placement: 'distributed', by: 'county', values: { field: amendedFields }, sealed: [{ column: 'sealed' }] },
+  { table: 'reviews.voter', placement: 'distributed', by: 'county' },
+  { table: 'reviews.talk', placement: 'distributed', by: 'county' },
+  { table: 'reviews.box', placement: 'distributed', by: 'county', open: 'no persons', sealed: [{ column: 'key_sealed' }] },
+  { table: 'reviews.keeper', placement: 'local', open: 'no persons' },
+  { table: 'reviews.oath', placement: 'distributed', by: 'county', open: 'no persons' },
+]

@@ -1,0 +1,98 @@
+/**
+ * Tokens to vote with: the platform signs what a phone has blinded, and cannot tell afterwards which token came of it. A token is good for
+ * one review, and the phone checks that it was made with the key that all others have.
+ */
+import { timingSafeEqual } from 'node:crypto'
+import { aboutReview, type putBallot } from '#contract/party-life/ballots'
+import type { BodyOf } from '#contract/operation'
+import { type Context, DomainError, type Node, sql, Thread, wrong } from '#platform'
+import type { Answer, Question } from './blindSignature.worker.ts'
+import { noteVoter, reachBox, seedOf } from './ballotBox.ts'
+import type { Keeper } from './ballotStore.ts'
+import { ofReview, type Stored, stored } from './read.ts'
+import { assertMay } from './states.ts'
+import { notOnRoster } from './steps.ts'
+
+type Token = BodyOf<typeof putBallot>['token']
+type Of = Pick<Stored, 'organisationId' | 'year'>
+
+const mostKept = 1000
+
+/** Half of the output proves enough. */
+const outputBytes = 32
+
+/** Makes and checks tokens. `seed` is of the box (ballotStore.ts): whoever has it makes tokens, so it never leaves the memory of the machine. */
+export class Tokens {
+  readonly #thread = new Thread<Question, Answer>(new URL('./blindSignature.worker.ts', import.meta.url), 'a token')
+  readonly #publicKeys = new Map<string, string>()
+
+  /** The same for everybody, base64url; asked for by each phone and made once. */
+  async publicKey(seed: Buffer): Promise<string> {
+    const name = seed.toString('base64')
+    const known = this.#publicKeys.get(name)
+    if (known !== undefined) return known
+    const key = Buffer.from((await this.#thread.ask({ seed, about: '' })) as Uint8Array).toString('base64url')
+    if (this.#publicKeys.size >= mostKept) this.#publicKeys.clear()
+    this.#publicKeys.set(name, key)
+    return key
+  }
+
+  /** @throws DomainError BALLOT_INVALID when the token was not made for this review */
+  async check(seed: Uint8Array, review: Of, { input, output }: Token): Promise<void> {
+    const right = (await this.#thread.ask({ seed, about: aboutReview(review), input: Buffer.from(input, 'base64url') })) as Uint8Array
+    if (timingSafeEqual(right.subarray(0, outputBytes), Buffer.from(output, 'base64url'))) return
+    throw wrong('BALLOT_INVALID', 'body.token', '这张投票凭证不是本次评议的。', 'This token was not made for this review.')
+  }
+
+  /** @throws DomainError INVALID */
+  async evaluate(seed: Uint8Array, review: Of, blinded: Buffer): Promise<{ evaluated: string; proof: string }> {
+    const given = await this.#thread.ask({ seed, about: aboutReview(review), blinded })
+    if (given === undefined || !('proof' in given))
+      throw wrong('INVALID', 'body.blinded', '不是这条曲线上的点。', 'This is no element of the group.')
+    return { evaluated: Buffer.from(given.evaluated).toString('base64url'), proof: Buffer.from(given.proof).toString('base64url') }
+  }
+}
+
+/**
+ * May this member take the one token of a review? Writes it down when told to. The same question again is answered again: the answer may have been lost on the way.
+ * @returns what the token is made from
+ * @throws DomainError NOT_FOUND, WRONG_STATE, NOT_ON_ROSTER, TOKEN_TAKEN, BOX_ELSEWHERE
+ */
+export async function takeToken(
+  ctx: Context,
+  keeper: Keeper,
+  branch: Node,
+  year: string,
+  memberId: string,
+  blinded: Buffer,
+  record: boolean,
+): Promise<{ seed: Buffer; review: Of }> {
+  const review = await stored(ctx, branch, year)
+  const voter = await ctx.find(sql<{ blinded: Buffer | null }>`
+    select blinded from reviews.voter where ${ofReview(review)} and member_id = ${memberId}`)
+  if (voter === undefined) {
+    assertMay('cast', review.state)
+    const person = await ctx.find(sql`select 1 from reviews.person where ${ofReview(review)} and member_id = ${memberId}`)
+    if (person === undefined) throw notOnRoster('path.year')
+    if (record)
+      await ctx.query(sql`
+      insert into reviews.voter (county, organisation_id, year, member_id, path, blinded)
+      values (${branch.county}, ${branch.id}, ${year}, ${memberId}, ${branch.path}, ${blinded})`)
+  } else if (voter.blinded?.equals(blinded) !== true) throw taken()
+  const box = await reachBox(ctx, keeper, review)
+  if (!noteVoter(keeper, review, box, [memberId, ctx.account.id], blinded, record)) throw taken()
+  return { seed: seedOf(box), review }
+}
+
+/** How many have taken theirs. */
+export async function countTokens(ctx: Context, review: Pick<Stored, 'county' | 'organisationId' | 'year'>): Promise<number> {
+  return (await ctx.get(sql<{ tokens: number }>`select count(*)::int as tokens from reviews.voter where ${ofReview(review)}`)).tokens
+}
+
+export const taken = () =>
+  new DomainError('TOKEN_TAKEN', {
+    sentence: {
+      zh: '您已在另一台手机上投过票，每人一次。那台手机如果坏了，请向记录人要一张纸质票。',
+      en: 'You have voted on another phone; each votes once. If that phone is broken, ask the recorder for a ballot on paper.',
+    },
+  })

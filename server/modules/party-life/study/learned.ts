@@ -1,0 +1,64 @@
+/** What each person present at a confirmed gathering has learned there: computed from the plan and the roll, never entered. */
+import { attendedOf } from '#modules/party-life/meetings'
+import { followMove } from '#modules/directory/organisations'
+import { type Context, insert, type Projection, sql } from '#platform'
+import { minutesThatCount } from '#rules'
+
+interface Planned {
+  gatheringId: string
+  items: { minutes: number; form: string }[]
+}
+
+/** Computes these gatherings of one county again. */
+export async function recount(ctx: Context, county: string, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+  const planned = await ctx.query(sql<Planned>`
+    select gathering_id, items from study.collective where county = ${county} and gathering_id = any(${ids}::uuid[])`)
+  const items = new Map(planned.map((plan) => [plan.gatheringId, plan.items]))
+  const attended = await attendedOf(ctx, county, [...items.keys()])
+  const rows = attended.flatMap(({ gatheringId, organisationId, path, heldOn, lasted, memberIds }) => {
+    const studied = items.get(gatheringId) ?? []
+    const minutes = minutesThatCount(studied, lasted)
+    const training = studied.some(({ form }) => form === 'TRAINING')
+    const row = { county, gatheringId, organisationId, path, heldOn, minutes, training }
+    return minutes === 0 ? [] : memberIds.map((memberId) => ({ ...row, memberId }))
+  })
+  await ctx.query(sql`delete from study.learned where county = ${county} and gathering_id = any(${ids}::uuid[])`)
+  if (rows.length > 0) await ctx.query(insert('study.learned', rows))
+}
+
+/** Gatherings computed together when everything is. */
+const atOnce = 500
+
+/** Computes everything again. */
+export async function recountAll(ctx: Context): Promise<void> {
+  const planned = await ctx.query(
+    sql<{ county: string; id: string }>`select county, gathering_id as id from study.collective order by county, gathering_id`,
+  )
+  for (const [county, of] of Map.groupBy(planned, (row) => row.county)) {
+    for (let from = 0; from < of.length; from += atOnce) {
+      await recount(
+        ctx,
+        county,
+        of.slice(from, from + atOnce).map(({ id }) => id),
+      )
+    }
+  }
+}
+
+export const followGatherings: Projection = {
+  name: 'study.followGatherings',
+  listens: ['meetings.gathering.confirmed', 'meetings.gathering.amended', 'study.collective.planned', 'organisations.organisation.moved'],
+  async apply(ctx, events) {
+    for (const event of events) await followMove(ctx, event, ['study.pack', 'study.learned', 'study.question'])
+    const touched = events.filter(({ type }) => type !== 'organisations.organisation.moved')
+    for (const [county, of] of Map.groupBy(touched, (event) => event.county)) {
+      await recount(ctx, county, [...new Set(of.map(({ subjectId }) => subjectId))])
+    }
+  },
+  async reset(ctx) {
+    await ctx.query(sql`delete from study.learned`)
+    await recountAll(ctx)
+  },
+  refills: true,
+}

@@ -1,9 +1,0 @@
-import { gatheringModes } from '#contract/meetings'
-import { marketWishes } from '#contract/plans'
-import type { Placement } from '#platform'
-
-export const tables: Placement[] = [
-  { table: 'plans.series', placement: 'distributed', by: 'county', values: { mode: gatheringModes }, open: 'no persons' },
-  { table: 'plans.market_days', placement: 'distributed', by: 'county', values: { market_wish: marketWishes }, open: 'no persons' },
-  { table: 'plans.kit', placement: 'distributed', by: 'county', open: 'no persons' },
-]

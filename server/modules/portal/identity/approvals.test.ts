@@ -1,0 +1,76 @@
+/**
+ * Given what one person asks for and another must agree to: whoever asked may take it back, and what they ask for anew in the same matter takes its
+ * place.
+ *
+ * Seen to fail: with two wishes under one document number that both waited.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { decideAgreement, listAgreements, withdrawAgreement } from '#contract/portal/agreements'
+import { listNotifications } from '#contract/portal/notifications'
+import { putChange } from '#contract/directory/organisations'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+
+let place: OpenTestHouse
+let town: Person
+let county: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  county = await place.signIn('ORG_DEPARTMENT', '省委')
+})
+afterAll(() => place.close())
+
+/** A document that renames the branch, which takes two people. */
+const rename = (shortName: string, documentNo = '甲镇党发〔2026〕32号', branch = '甲村党支部') => {
+  const change = { kind: 'RENAME' as const, name: `甲镇${shortName}`, shortName }
+  const body = { documentNo, decidedOn: '2026-01-05', effectiveOn: '2026-01-05', change }
+  return town.refusal(putChange, { params: { organisationId: place.node(branch).id, changeId: randomUUID() }, body })
+}
+
+const waiting = async () => (await county.call(listAgreements)).others
+const asked = async () => {
+  await place.catchUp()
+  return (await county.call(listNotifications)).items.filter(({ kind }) => kind === 'identity.toAgree')
+}
+
+test('a second document with the same number takes the place of the first, and the first can no longer be agreed to', async () => {
+  expect(await rename('茶叶合作社党支部')).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  const [first] = await waiting()
+  await rename('茶叶党支部')
+  // Was: both waited, the wrong one on top; the county agreed to it, and the right one could never be done.
+  expect(await waiting()).toMatchObject([{ about: { zh: expect.stringContaining('茶叶党支部') as string } }])
+  expect(await asked()).toHaveLength(1)
+  const decision = { params: { agreementId: first?.id ?? '' }, body: { agreed: true } }
+  expect(await county.refusal(decideAgreement, decision)).toMatchObject({ code: 'NOT_FOUND' })
+  await rename('果蔬党支部', '甲镇党发〔2026〕33号')
+  expect(await waiting(), 'another document is another matter').toHaveLength(2)
+})
+
+test('whoever asked takes it back, until somebody has decided', async () => {
+  const [first, second] = await waiting()
+  const withdraw = (id = '') => ({ params: { agreementId: id } })
+  expect(await county.refusal(withdrawAgreement, withdraw(first?.id)), 'not what others asked for').toMatchObject({ code: 'NOT_FOUND' })
+  await town.call(withdrawAgreement, withdraw(first?.id))
+  await town.call(withdrawAgreement, withdraw(first?.id))
+  expect(await waiting()).toMatchObject([{ id: second?.id }])
+  expect(await asked(), 'nobody is asked for it any more').toHaveLength(1)
+  await county.call(decideAgreement, { ...withdraw(second?.id), body: { agreed: false, reason: '重名' } })
+  expect(await town.refusal(withdrawAgreement, withdraw(second?.id))).toMatchObject({ code: 'NOT_FOUND' })
+})
+
+test('whoever agrees sees that the number was used before; one document may still decide several changes', async () => {
+  const number = '甲镇党发〔2026〕34号'
+  await rename('核桃党支部', number)
+  await rename('甘蔗党支部', number, '乙村党支部')
+  const both = await waiting()
+  expect(both).toHaveLength(2)
+  for (const { id } of both) {
+    const decision = { params: { agreementId: id }, body: { agreed: true } }
+    expect(await county.call(decideAgreement, decision)).toMatchObject({ state: 'DONE' })
+  }
+  await rename('板栗党支部', number)
+  // Was: only whoever asked had read it.
+  expect(await waiting()).toMatchObject([{ about: { zh: expect.stringContaining(`文号${number}已经用过`) as string } }])
+})

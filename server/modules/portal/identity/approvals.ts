@@ -1,0 +1,129 @@
+/** 双人办理: the other person is told at once, and whoever asked hears what became of it. */
+import type { z } from 'zod'
+import { agenciesAbove } from '#modules/directory/agencies'
+import * as contract from '#contract/portal/agreements'
+import { isOffice } from '#contract/roles'
+import { namesOf, whoElse } from '#modules/directory/organisations'
+import {
+  type Agreement,
+  type Context,
+  decide,
+  DomainError,
+  done,
+  handle,
+  type Handled,
+  listAgreements,
+  type Projection,
+  type Services,
+  sql,
+  takeBack,
+  tell,
+  withdraw,
+} from '#platform'
+
+type Asked = Parameters<Services['perform']>[3]
+
+/** A wish whose words tell of a record that is read only on record. No notice to whoever may agree repeats them. */
+export interface WatchedWish {
+  /** Records that the caller reads it. @returns false for somebody who must be kept from it */
+  read(ctx: Context, services: Services, wish: Agreement, asked: Asked): Promise<boolean>
+  /** Where whoever asked goes on once it is agreed. */
+  hrefOf(wish: Agreement, asked: Asked): string
+}
+
+/** By the id of the operation; filled in `Module.provides`. */
+export const watchedWishes = new Map<string, WatchedWish>()
+
+async function askedIn(ctx: Context, { secrets }: Services, { county, id }: Agreement): Promise<Asked> {
+  const { sealed } = await ctx.get(
+    sql<{ sealed: Buffer }>`select asked_sealed as sealed from platform.agreement where county = ${county} and id = ${id}`,
+  )
+  return JSON.parse(secrets.open(sealed)) as Asked
+}
+
+const read = async (ctx: Context, services: Services, wish: Agreement): Promise<boolean> =>
+  (await watchedWishes.get(wish.operation)?.read(ctx, services, wish, await askedIn(ctx, services, wish))) ?? true
+
+/** Told once, by whoever comes first. */
+function tellOutcome(ctx: Context, { id, accountId, about, fetched, reason }: Agreement, agreed: boolean, href = '/agreements') {
+  return tell(ctx, [accountId], {
+    kind: 'identity.agreement',
+    href,
+    body: about,
+    once: `platform.agreement.${agreed ? 'agreed' : 'refused'}:${id}`,
+    title: agreed
+      ? { zh: fetched ? '已同意，请回原处再办一次' : '已同意，并已办好', en: fetched ? 'Agreed: fetch it now' : 'Agreed and done' }
+      : { zh: `没有同意：${reason}`, en: `Not agreed: ${reason}` },
+    because: { zh: '这是您提出的。', en: 'You asked for it.' },
+  })
+}
+
+async function present(ctx: Context, rows: readonly Agreement[]): Promise<z.output<typeof contract.Agreement>[]> {
+  const names = await namesOf(ctx, [...new Set(rows.map(({ nodeId }) => nodeId))])
+  return rows.map(({ id, operation, about, nodeId: organisationId, byName, state, fetched, madeAt, goodUntil, decidedByName, reason }) => {
+    const organisationName = names.get(organisationId) ?? ''
+    return { id, operation, about, organisationId, organisationName, byName, state, fetched, madeAt, goodUntil, decidedByName, reason }
+  })
+}
+
+export const agreementRoutes = (services: Services): Handled[] => [
+  handle(contract.listAgreements, async (ctx) => {
+    const { others, mine, decided } = await listAgreements(ctx)
+    const open = []
+    for (const wish of others) if (await read(ctx, services, wish)) open.push(wish)
+    return { others: await present(ctx, open), mine: await present(ctx, mine), decided: await present(ctx, decided) }
+  }),
+  handle(contract.decideAgreement, async (ctx, { params, body }) => {
+    const wish = (await listAgreements(ctx)).others.find(({ id }) => id === params.agreementId)
+    if (wish !== undefined && !(await read(ctx, services, wish))) throw new DomainError('NOT_FOUND')
+    const decided = await decide(ctx, services, services.operations, params.agreementId, body)
+    const watched = watchedWishes.get(decided.operation)
+    if (watched !== undefined && body.agreed)
+      await tellOutcome(ctx, decided, true, watched.hrefOf(decided, await askedIn(ctx, services, decided)))
+    ctx.audit({ operation: contract.decideAgreement.id, county: decided.county, subjectId: decided.nodeId, rows: 1 })
+    const [shown] = await present(ctx, [decided])
+    if (shown === undefined) throw new Error('an agreement that is not shown')
+    return shown
+  }),
+  handle(contract.withdrawAgreement, (ctx, { params }) => done(withdraw(ctx, params.agreementId))),
+]
+
+const untold = { zh: '内容打开后才显示，查阅会留下记录。', en: 'It is shown once you open it, and your look is recorded.' }
+
+const nobody = {
+  title: { zh: '现在没有别人能同意', en: 'Nobody else can agree now' },
+  because: {
+    zh: '重要的事由两个人办理。请上级为另一名同志授予岗位；第二名安全管理员由运维人员设立。',
+    en: 'What matters takes two people. Ask the superior to give a post to another person; a second security administrator is set up by who runs the machine.',
+  },
+}
+
+export const tellAgreements: Projection = {
+  name: 'identity.tellAgreements',
+  listens: ['platform.agreement.'],
+  async apply(ctx, events) {
+    for (const { type, county, subjectId } of events) {
+      const asked = await ctx.find(sql<Agreement>`
+        select id, operation, needs, node_id, path, about, account_id, by_name, concerns, fetched, reason
+        from platform.agreement where county = ${county} and id = ${subjectId}`)
+      if (asked === undefined) continue
+      if (type.endsWith('.asked')) {
+        const common = { kind: 'identity.toAgree', href: '/agreements', body: asked.about, once: `${type}:${subjectId}` }
+        const node = { id: asked.nodeId, path: asked.path, name: '', above: await agenciesAbove(ctx, asked.path) }
+        const others = await whoElse(ctx, node, asked.needs, { accounts: [asked.accountId, ...asked.concerns] }, isOffice)
+        if (others.length === 0) await tell(ctx, [asked.accountId], { ...common, ...nobody })
+        await tell(ctx, others, {
+          ...common,
+          ...(watchedWishes.has(asked.operation) && { body: untold }),
+          title: { zh: `请您同意：${asked.byName}提出的一件事`, en: `Please decide on what ${asked.byName} asks for` },
+          because: { zh: '重要的事由两个人办理，您负责这个范围。', en: 'What matters takes two people, and you answer for this place.' },
+        })
+        continue
+      }
+      await takeBack(ctx, [`platform.agreement.asked:${subjectId}`])
+      if (type.endsWith('.withdrawn')) continue
+      await tellOutcome(ctx, asked, type.endsWith('.agreed'))
+    }
+  },
+  async reset() {},
+}

@@ -1,0 +1,276 @@
+/**
+ * Given people who did things: what the auditor finds, and that everything in the audit can be read as words.
+ *
+ * Seen to fail: without the scope of a lower auditor, with a list that is not audited itself, and the words with `papers.bindYearbook` taken away.
+ */
+import { randomUUID } from 'node:crypto'
+import { mkdtempSync, readFileSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import exceljs from 'exceljs'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as audit from '#contract/portal/audit'
+import { signIn } from '#contract/portal/identity'
+import { getMember, listMembers } from '#contract/directory/members'
+import type { QueryIn } from '#contract/operation'
+import { type OpenTestHouse, openTestHouse, othersEnded, type Person } from '#test-app'
+import { handOver, readSecrets, sql, Witness } from '#platform'
+import { openWitness, type RunningWitness } from '#witness'
+import { filesBelow } from '../../../test/importGraph.ts'
+import { partsOf } from '../../../zoneModules.ts'
+import { nameOfAct } from './auditActions.ts'
+import { clockedClient } from '../../../test/clockedClient.ts'
+
+let place: OpenTestHouse
+let witness: RunningWitness
+let auditor: Person
+let secretary: Person
+const folder = mkdtempSync(join(tmpdir(), 'yigongli-witness-'))
+const secrets = readSecrets(undefined, folder)
+
+beforeAll(async () => {
+  witness = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+  place = await openTestHouse(undefined, { secrets, witness: new Witness(() => witness, secrets) })
+  // Acts of sixty days, a day apart, each in a transaction of its own.
+  const writer = clockedClient(place.url)
+  await writer.connect()
+  for (let day = 60; day > 0; day -= 1) {
+    await writer.query(
+      `insert into platform.audit (county, id, at, operation, actor_name, row_count)
+       values ('530000', gen_random_uuid(), platform.now() - make_interval(days => ${day}), 'x.y', '旧事', ${day})`,
+    )
+  }
+  await writer.end()
+  auditor = await place.signIn('AUDITOR', '省委', { name: '吴凯' })
+  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+  const [memberId = ''] = await place.addMembers('甲村党支部', 2)
+  const organisationId = place.node('甲村党支部').id
+  await secretary.call(getMember, { params: { organisationId, memberId }, purpose: '核对 联系方式' })
+  await secretary.call(listMembers, { params: { organisationId } })
+  const other = await place.signIn('COMMITTEE_ADMIN', '乙镇党委', { name: '周丽萍' })
+  await other.call(listMembers, { params: { organisationId: place.node('丙村党支部').id } })
+})
+
+afterAll(async () => {
+  await place.close()
+  await witness.close()
+  await rm(folder, { recursive: true })
+})
+
+const find = async (query: QueryIn<typeof audit.listEntries>, who = auditor) => (await who.call(audit.listEntries, { query })).items
+
+describe('the auditor', () => {
+  test('reads who did what, in which post and what for, the newest first', async () => {
+    const [list, member] = await find({ person: '李阿普' })
+    expect(list).toMatchObject({ operation: 'members.listMembers', rows: 2, purpose: null })
+    expect(member).toMatchObject({
+      operation: 'members.getMember',
+      what: { zh: nameOfAct('members.getMember').zh },
+      actorName: '李阿普',
+      accountId: secretary.accountId,
+      roleName: { zh: '支部书记' },
+      organisationName: '甲村党支部',
+      purpose: '核对 联系方式',
+      rows: 1,
+    })
+    const params = { transaction: member?.transaction ?? '', entryId: member?.id ?? '' }
+    const entry = await auditor.call(audit.getEntry, { params })
+    expect(entry).toMatchObject({ ...member, county: place.node('甲村党支部').county })
+    // Was: who opened the file of one member could not be asked.
+    expect((await find({ subject: entry.subjectId ?? '', county: entry.county })).map(({ operation }) => operation)).toContain(
+      'members.getMember',
+    )
+    expect(await find({ subject: entry.accountId ?? '' })).toEqual([])
+  })
+
+  // Was: asked for by the name of the member, the answer was “nobody”, while the secretary had opened her file minutes before.
+  test('finds who looked at the record of a member, by her name', async () => {
+    const seen = await find({ concerned: '张建国' })
+    expect(seen.map(({ actorName, operation }) => [actorName, operation])).toContainEqual(['李阿普', 'members.getMember'])
+    const [{ transaction, id } = { transaction: '', id: '' }] = seen
+    expect(await auditor.call(audit.getEntry, { params: { transaction, entryId: id } })).toMatchObject({ subjectName: '张建国' })
+    expect(await find({ concerned: '张建' })).toEqual([])
+  })
+
+  test.each<[QueryIn<typeof audit.listEntries>, string[]]>([
+    [{ purpose: '联系' }, ['members.getMember']],
+    [{ operation: 'members.getMember', person: '李阿普' }, ['members.getMember']],
+    [{ role: 'COMMITTEE_ADMIN' }, ['members.listMembers']],
+    [{ person: '李阿普', role: 'COMMITTEE_ADMIN' }, []],
+    [{ person: '李' }, []],
+    [{ kind: 'POSTS' }, []],
+  ])('finds by %j', async (query, found) => {
+    expect((await find(query)).map(({ operation }) => operation)).toEqual(found)
+  })
+
+  // Was: whoever asked beyond their scope, or guessed at somebody's code, left no trace.
+  test('sees what was refused', async () => {
+    const organisationId = place.node('乙村党支部').id
+    await secretary.refusal(listMembers, { params: { organisationId } })
+    expect(await find({ kind: 'REFUSED', person: '李阿普' })).toMatchObject([{ operation: 'members.listMembers', rows: 0 }])
+    const phone = await place.inside((ctx) => place.house.services.identity.phoneOf(ctx, secretary.accountId))
+    const guess = { phone, deviceId: randomUUID(), deviceName: '别的手机', code: '000000' }
+    await place.stranger.refusal(signIn, { body: guess })
+    expect(await find({ kind: 'REFUSED', subject: secretary.accountId })).toMatchObject([
+      { operation: 'identity.signIn', actorName: '系统' },
+    ])
+  })
+
+  test('finds by days, also where the audit is long', async () => {
+    const dayBefore = (days: number) => new Date(Date.now() + 8 * 3_600_000 - days * 86_400_000).toISOString().slice(0, 10)
+    const rows = async (query: QueryIn<typeof audit.listEntries>) => (await find({ person: '旧事', ...query })).map((entry) => entry.rows)
+    expect(await rows({ from: dayBefore(3) })).toEqual([1, 2, 3])
+    expect(await rows({ until: dayBefore(58) })).toEqual([58, 59, 60])
+    expect(await rows({ from: dayBefore(30), until: dayBefore(28) })).toEqual([28, 29, 30])
+    expect(await rows({ from: dayBefore(500), until: dayBefore(400) })).toEqual([])
+    expect(await rows({ from: '2199-01-01' })).toEqual([])
+  })
+
+  test('reads page by page, each entry once', async () => {
+    const seen: string[] = []
+    let cursor: string | undefined
+    do {
+      const { items, next } = await auditor.call(audit.listEntries, {
+        query: { person: '旧事', limit: 7, ...(cursor === undefined ? {} : { cursor }) },
+      })
+      seen.push(...items.map(({ id }) => id))
+      cursor = next ?? undefined
+    } while (cursor !== undefined)
+    expect([seen.length, new Set(seen).size]).toEqual([60, 60])
+    for (const wrong of ['x', '1~x', `99999999999999999999~${seen[0]}`, '~', "1'~"]) {
+      expect(await auditor.refusal(audit.listEntries, { query: { cursor: wrong } })).toMatchObject({ status: 400 })
+    }
+  })
+
+  test('is in the audit with what was read', async () => {
+    const [before] = await find({ person: '吴凯' })
+    const [after] = await find({ person: '吴凯' })
+    expect(after?.id).not.toBe(before?.id)
+    expect(after).toMatchObject({ operation: 'audit.listEntries', roleName: { zh: '审计管理员' } })
+  })
+
+  test('further down sees what was done in posts there, and nothing else', async () => {
+    const lower = await place.signIn('AUDITOR', '甲县委')
+    const names = new Set((await find({}, lower)).map(({ actorName }) => actorName))
+    expect(names).toContain('李阿普')
+    expect(names).not.toContain('周丽萍')
+    expect(names).not.toContain('旧事')
+    const [foreign] = await find({ person: '周丽萍' })
+    const params = { transaction: foreign?.transaction ?? '', entryId: foreign?.id ?? '' }
+    expect(await lower.refusal(audit.getEntry, { params })).toMatchObject({ status: 404 })
+  })
+
+  // Was: whoever could write to the posts moved one, and its acts were gone from the auditor they stood under.
+  test('further down sees what was done there, wherever the post stands now', async () => {
+    const lower = await place.signIn('AUDITOR', '甲县委')
+    const postIs = (at: string) =>
+      place.inside((ctx) => ctx.query(sql`update platform.post set node_id = ${place.node(at).id} where id = ${secretary.postId}`))
+    const before = await find({ person: '李阿普' }, lower)
+    expect(before[0]).toMatchObject({ organisationName: '甲村党支部' })
+    await postIs('丙村党支部')
+    const after = await find({ person: '李阿普' }, lower)
+    await postIs('甲村党支部')
+    expect(after).toEqual(before)
+  })
+
+  test('takes along what was found as Excel, in which no text is a formula', async () => {
+    await place.inside((ctx) =>
+      ctx.query(sql`
+        insert into platform.audit (county, id, operation, actor_name, purpose, row_count)
+        values ('530000', gen_random_uuid(), 'x.y', '=1+1', ${`=HYPERLINK("http://x","看")`}, 1)`),
+    )
+    const answer = await place.house.app.inject({
+      url: `/api/audit/export?person=${encodeURIComponent('=1+1')}`,
+      headers: auditor.headers,
+    })
+    expect(answer.statusCode).toBe(200)
+    const book = new exceljs.Workbook()
+    await book.xlsx.load(answer.rawPayload as unknown as exceljs.Buffer)
+    const row = book.worksheets[0]?.getRow(2)
+    expect([row?.getCell(2), row?.getCell(6)].map((cell) => [cell?.type, cell?.value])).toEqual([
+      [exceljs.ValueType.String, '=1+1'],
+      [exceljs.ValueType.String, '=HYPERLINK("http://x","看")'],
+    ])
+    expect(await find({ kind: 'EXPORTS' })).toMatchObject([{ operation: 'audit.exportEntries', rows: 1 }])
+  })
+})
+
+test('the auditor has the audit verified, and sees what was found', async () => {
+  const state = () => auditor.call(audit.getWitness)
+  await othersEnded(place.url)
+  await handOver(place.house.jobsPool, new Witness(() => witness, secrets))
+  await auditor.call(audit.verifyAudit)
+  await expect.poll(async () => (await state()).reports.length).toBe(1)
+  const { reports, end } = await state()
+  expect(reports).toMatchObject([{ findings: [] }])
+  expect(end?.number).toBeGreaterThan(60)
+  expect(end?.witnessKey).toBe(witness.publicKey)
+
+  const owner = clockedClient(place.url)
+  await owner.connect()
+  const { rows } = await owner.query<{ id: string }>(
+    `update platform.audit set purpose = '例行' where purpose = '核对 联系方式' returning id, transaction::text`,
+  )
+  await owner.end()
+  await auditor.call(audit.verifyAudit)
+  await expect.poll(async () => (await state()).reports.length).toBe(2)
+  expect((await state()).reports[0]).toMatchObject({ findings: [{ what: 'ROW_CHANGED', count: 1, rows }] })
+})
+
+/** Names that are written in the audit, found in the sources: `happened('x.y.z' …`, `audit({ operation: 'x.y' …`, and what helpers put behind `x.${what}`. */
+function writtenActs(): string[] {
+  const home = fileURLToPath(new URL('../../../..', import.meta.url))
+  const files = filesBelow(home, 'server/modules').filter((path) => !path.endsWith('.test.ts'))
+  const texts = new Map(files.map((path) => [path, readFileSync(join(home, path), 'utf8')]))
+  const found = new Set<string>()
+  for (const [path, text] of texts) {
+    for (const [, named = ''] of text.matchAll(/\bhappened\(([^)]*)/g))
+      for (const [, act = ''] of named.matchAll(/'([\w.]+)'/g)) if (act.startsWith(`${basename(moduleOf(path))}.`)) found.add(act)
+    for (const match of text.matchAll(/\.audit\(\s*\{\s*operation(?:: (?:'([\w.]+)'|`([\w.]+)\$\{what\}`))?,/g)) {
+      const [, whole, prefix = /operation = `([\w.]+)\$\{what\}`/.exec(text)?.[1]] = match
+      if (whole !== undefined) found.add(whole)
+      else if (prefix !== undefined)
+        for (const what of handedTo(helperAround(text, match.index), moduleOf(path), texts)) found.add(prefix + what)
+    }
+  }
+  return [...found]
+}
+
+const moduleOf = (path: string) => path.split('/').slice(0, 3).join('/')
+const helperAround = (text: string, index: number) => [...text.slice(0, index).matchAll(/function (\w+)\(/g)].at(-1)?.[1] ?? ''
+
+/** The names with which a helper is called in its module: the first text, and both when one of two is chosen. */
+function* handedTo(helper: string, module: string, texts: ReadonlyMap<string, string>): Generator<string> {
+  for (const [path, text] of texts) {
+    if (moduleOf(path) !== module) continue
+    for (const [, chosen = '', rest = ''] of text.matchAll(new RegExp(`\\b${helper}\\(ctx, [^'()]*((?:'[\\w.]+'(?: : )?)+)(.*)`, 'g'))) {
+      // Some name the operation themselves.
+      if (/'\w+\.\w+'\)/.test(rest)) continue
+      for (const [, what = ''] of chosen.matchAll(/'([\w.]+)'/g)) yield what
+    }
+  }
+}
+
+test('everything that is written in the audit has words', async () => {
+  // It brings the words of its own acts.
+  await partsOf('intranet')
+  const written = writtenActs()
+  expect(written).toEqual(
+    expect.arrayContaining([
+      'members.getMember',
+      'meetings.gathering.confirmed',
+      'floating.registration.registered',
+      'floating.registration.changed',
+      'reviews.talk.noted',
+    ]),
+  )
+  expect(written.length).toBeGreaterThan(70)
+  expect(written.filter((act) => nameOfAct(act).zh === act)).toEqual([])
+  expect(
+    Object.values(audit.auditKinds)
+      .flatMap(({ operations }): readonly string[] => operations)
+      .filter((act) => nameOfAct(act).zh === act),
+  ).toEqual([])
+})

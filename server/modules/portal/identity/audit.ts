@@ -1,0 +1,159 @@
+/** The audit for the auditor: found by who, what, when and in which post, said in the field's words. Reading it is audited too. */
+import type { z } from 'zod'
+import * as contract from '#contract/portal/audit'
+import type { QueryOf } from '#contract/operation'
+import { type Role, roles } from '#contract/roles'
+import { everBelow, namesOf } from '#modules/directory/organisations'
+import { memberNamesOf, membersCalled } from '#modules/directory/members'
+import { accountsOf, cannot, type Context, DomainError, isId, type Node, pageBy, type RawBuilder, sql, wrong, wrongCursor } from '#platform'
+import { nameOfAct } from './auditActions.ts'
+
+type Filters = QueryOf<typeof contract.exportEntries>
+export type Entry = z.output<typeof contract.AuditRecord>
+
+interface Stored {
+  id: string
+  transaction: string
+  at: string
+  operation: string
+  actorName: string
+  accountId: string | null
+  role: Role | null
+  nodeId: string | null
+  purpose: string | null
+  rows: number
+}
+
+const columns = sql`
+  a.id, a.transaction::text as transaction, a.at, a.operation, a.actor_name, a.account_id, a.post_role as role,
+  coalesce(a.post_node_id, p.node_id) as "nodeId", a.purpose, a.row_count as rows`
+
+/** A row is written right before its commit, but its transaction got its number when it began to write. */
+const longestSeconds = 600
+
+/**
+ * SQL: the number of the first transaction that wrote at this moment or later, give or take `longestSeconds`. Halves the numbers until one is left,
+ * along the order in which the rows stand anyway: an index of moments would cost every write.
+ */
+const transactionAt = (moment: RawBuilder<unknown>) => sql`(
+  with recursive halves (low, high) as (
+    select (select a.transaction::text::numeric from platform.audit a order by a.transaction limit 1) - 1,
+      (select a.transaction::text::numeric from platform.audit a order by a.transaction desc limit 1) + 1
+    union all
+    select case when first.at < ${moment} then middle else low end, case when first.at < ${moment} then high else middle end
+    from halves cross join lateral (select div(low + high, 2) as middle) m cross join lateral (
+      select a.at from platform.audit a where a.transaction >= middle::text::xid8 order by a.transaction limit 1) first
+    where high - low > 1)
+  select min(high)::text::xid8 from halves)`
+
+const startOf = (day: string) => sql`(${day}::date::timestamp at time zone 'Asia/Shanghai')`
+
+/** SQL: was it done with the record of somebody of this name? By county, since the index of subjects begins with it. */
+async function concerns(ctx: Context, name: string): Promise<RawBuilder<unknown>> {
+  const members = await membersCalled(ctx, ctx.scope, name)
+  const accounts = await accountsOf(
+    ctx,
+    members.map(({ id }) => id),
+  )
+  const subjects = [...members.map(({ id }) => id), ...accounts.values()]
+  return sql`a.county = any(${[...new Set(members.map(({ county }) => county))]}::text[]) and a.subject_id = any(${subjects}::uuid[])`
+}
+
+/** SQL: what the filters ask for, among what this auditor may see. */
+async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawBuilder<unknown>> {
+  const { person, concerned, operation, kind, role, from, until, purpose, subject, county, members } = filters
+  const conditions = [sql`true`]
+  // At the top also what nobody did in a post: the system itself, and people signing in.
+  if (node.parentId !== null) {
+    const below = everBelow(node.id)
+    conditions.push(sql`(a.post_node_id in (${below})
+      or a.post_node_id is null and a.post_id in (select id from platform.post where node_id in (${below})))`)
+  }
+  if (members === '0') conditions.push(sql`a.post_role is distinct from 'MEMBER'`)
+  if (person !== undefined && person.trim() !== '') conditions.push(sql`a.actor_name = ${person.trim()}`)
+  if (concerned !== undefined && concerned.trim() !== '') conditions.push(await concerns(ctx, concerned))
+  if (operation !== undefined && operation !== '') conditions.push(sql`a.operation = ${operation}`)
+  if (kind === 'REFUSED') conditions.push(sql`a.row_count = 0`)
+  else if (kind !== undefined) conditions.push(sql`a.operation = any(${contract.auditKinds[kind].operations}::text[])`)
+  if (role !== undefined) conditions.push(sql`a.post_role = ${role}`)
+  if (purpose !== undefined && purpose.trim() !== '')
+    conditions.push(sql`a.purpose ilike ${`%${purpose.trim().replaceAll(/[%_\\]/g, String.raw`\$&`)}%`}`)
+  // By county, since the index of subjects begins with it.
+  if (subject !== undefined) conditions.push(sql`a.subject_id = ${subject}`)
+  if (county !== undefined) conditions.push(sql`a.county = ${county}`)
+  if (from !== undefined) {
+    const since = startOf(from)
+    conditions.push(sql`a.at >= ${since} and a.transaction >= ${transactionAt(sql`${since} - make_interval(secs => ${longestSeconds})`)}`)
+  }
+  if (until !== undefined) {
+    const end = sql`(${startOf(until)} + interval '1 day')`
+    conditions.push(sql`a.at < ${end} and a.transaction <= ${transactionAt(sql`${end} + make_interval(secs => ${longestSeconds})`)}`)
+  }
+  return sql.join(conditions, sql` and `)
+}
+
+/** SQL: does it come after the last page, whose mark is `transaction~id`? @throws DomainError INVALID */
+function comesAfter(cursor: string | undefined): RawBuilder<unknown> {
+  if (cursor === undefined) return sql`true`
+  const [transaction = '', id] = cursor.split('~')
+  if (!isTransaction(transaction) || !isId(id)) throw wrongCursor()
+  return sql`(a.transaction, a.id) < (${transaction}::xid8, ${id}::uuid)`
+}
+
+const find = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<Stored>`
+    select ${columns} from platform.audit a left join platform.post p on p.id = a.post_id where ${where}
+    order by a.transaction desc, a.id desc limit ${limit}`)
+
+async function present(ctx: Context, rows: readonly Stored[]): Promise<Entry[]> {
+  const names = await namesOf(ctx, [...new Set(rows.flatMap(({ nodeId }) => nodeId ?? []))])
+  return rows.map(({ nodeId, ...row }) => ({
+    ...row,
+    what: nameOfAct(row.operation),
+    roleName: row.role === null ? null : { zh: roles[row.role].zh, en: roles[row.role].en },
+    organisationName: (nodeId === null ? undefined : names.get(nodeId)) ?? '',
+  }))
+}
+
+/** A page of the audit, newest first. */
+export async function list(ctx: Context, node: Node, { cursor, limit, ...filters }: QueryOf<typeof contract.listEntries>) {
+  const rows = await find(ctx, sql`${await matches(ctx, node, filters)} and ${comesAfter(cursor)}`, limit + 1)
+  const { items, next } = pageBy(rows, limit, (last) => `${last.transaction}~${last.id}`)
+  ctx.audit({ operation: 'audit.listEntries', county: node.county, subjectId: null, rows: items.length })
+  return { items: await present(ctx, items), next }
+}
+
+/** @throws DomainError TOO_MANY_RECORDS */
+export async function listForExport(ctx: Context, node: Node, filters: Filters): Promise<Entry[]> {
+  const rows = await find(ctx, await matches(ctx, node, filters), contract.mostExported + 1)
+  if (rows.length > contract.mostExported) throw tooMany()
+  ctx.audit({ operation: 'audit.exportEntries', county: node.county, subjectId: null, rows: rows.length })
+  return present(ctx, rows)
+}
+
+const tooMany = () =>
+  cannot(
+    'TOO_MANY_RECORDS',
+    `超过 ${contract.mostExported} 条，不能一次导出。请缩短时间，或按姓名、操作筛选。`,
+    `More than ${contract.mostExported} entries are not exported at once. Choose a shorter time, a person or an act.`,
+  )
+
+const isTransaction = (text: string): boolean => /^\d{1,19}$/.test(text)
+
+/** One entry in full. @throws DomainError NOT_FOUND, INVALID */
+export async function get(ctx: Context, node: Node, transaction: string, id: string) {
+  if (!isTransaction(transaction))
+    throw wrong('INVALID', 'path.transaction', '需要记录里的事务编号。', 'Give the transaction of the entry.')
+  const row = await ctx.get(sql<
+    Stored & { county: string; subjectId: string | null; from: string | null; until: string | null; grantedByName: string | null }
+  >`
+    select ${columns}, a.county, a.subject_id, p.from_day as "from", p.until_day as "until", g.name as "grantedByName"
+    from platform.audit a left join platform.post p on p.id = a.post_id left join platform.account g on g.id = p.granted_by
+    where a.transaction = ${transaction}::xid8 and a.id = ${id} and ${await matches(ctx, node, { members: '1' })}`)
+  const { county, subjectId, from, until, grantedByName, ...rest } = row
+  const [entry] = await present(ctx, [rest])
+  if (entry === undefined) throw new DomainError('NOT_FOUND')
+  ctx.audit({ operation: 'audit.getEntry', county: node.county, subjectId: null, rows: 1 })
+  const subjectName = subjectId === null ? undefined : (await memberNamesOf(ctx, [subjectId])).get(subjectId)
+  return { ...entry, county, subjectId, subjectName: subjectName ?? null, post: from === null ? null : { from, until, grantedByName } }
+}

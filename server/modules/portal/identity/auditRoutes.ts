@@ -1,0 +1,70 @@
+/** The auditor's operations. */
+import * as contract from '#contract/portal/audit'
+import { cannot, handle, type Handled, handleInSteps, type Services, WitnessProblem } from '#platform'
+import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
+import { dayOf } from '#rules'
+import { type Entry, get, list, listForExport } from './audit.ts'
+
+const exportLimit = { atOnce: 1, mostWaiting: 10 }
+
+const shanghai = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'medium' })
+
+const columns: Column<Entry>[] = [
+  { head: '时间', width: 20, value: (row) => shanghai.format(new Date(row.at)) },
+  { head: '姓名', width: 12, value: (row) => row.actorName },
+  { head: '岗位', width: 18, value: (row) => row.roleName?.zh ?? '' },
+  { head: '党组织', width: 30, value: (row) => row.organisationName },
+  { head: '操作', width: 34, value: (row) => row.what.zh },
+  { head: '用途', width: 34, value: (row) => row.purpose },
+  { head: '条数', width: 8, format: '0', value: (row) => row.rows },
+  { head: '操作代码', width: 28, value: (row) => row.operation },
+  { head: '记录编号', width: 40, value: (row) => row.id },
+]
+
+export function auditRoutes({ audit }: Services): Handled[] {
+  return [
+    handle(contract.listEntries, (ctx, { node, query }) => list(ctx, node, query)),
+    handle(contract.getEntry, (ctx, { node, params }) => get(ctx, node, params.transaction, params.entryId)),
+    handleInSteps(
+      contract.exportEntries,
+      async ({ node, query, answer }, within) => {
+        const { rows, day, by } = await within(async (ctx) => ({
+          rows: await listForExport(ctx, node, query),
+          day: dayOf(ctx.now),
+          by: ctx.account.name,
+        }))
+        const about = [`${node.name}　审计记录`, `共 ${rows.length} 条，${day} 由${by}导出`, '导出本身也已记入审计。']
+        answer.bytes(await workbook('审计记录', columns, rows, about), excel, fileName([node.name, '审计记录', day], 'xlsx'))
+        return undefined
+      },
+      exportLimit,
+    ),
+    handleInSteps(contract.getWitness, async () => {
+      const verifying = audit?.verifying ?? null
+      const nothing = { why: null, end: null, verifying, reports: [] }
+      if (audit === undefined) return { ...nothing, state: 'NONE' as const }
+      try {
+        const { end, reports } = await audit.look()
+        // What an earlier version kept may say something else.
+        const known = reports.flatMap((report) => contract.AuditReport.safeParse(report).data ?? [])
+        return { ...nothing, state: 'HERE' as const, end, reports: known }
+      } catch (error) {
+        if (!(error instanceof WitnessProblem)) throw error
+        return { ...nothing, state: 'AWAY' as const, why: error.message }
+      }
+    }),
+    handleInSteps(contract.verifyAudit, async ({ node }, within) => {
+      if (audit === undefined) throw noWitness()
+      await within(async (ctx) => ctx.audit({ operation: 'audit.verifyAudit', county: node.county, subjectId: null, rows: 1 }))
+      audit.verify()
+      return { begun: true as const }
+    }),
+  ]
+}
+
+const noWitness = () =>
+  cannot(
+    'WITNESS_AWAY',
+    '没有设置审计见证，无从核对。请系统管理员设置 WITNESS_URL 和 WITNESS_KEY。',
+    'No witness is set up, so there is nothing to compare with. The system administrator sets WITNESS_URL and WITNESS_KEY.',
+  )

@@ -1,0 +1,124 @@
+/** Turns approved proposals into accounts and posts, set-based. `ctx` acts as the approver. */
+import { randomUUID } from 'node:crypto'
+import type { Role } from '#contract/roles'
+import { welcomeGuests } from '#modules/party-life/floating'
+import { type Context, insert, inTurn, type Node, notify, relation, type Services, sql, takeBack } from '#platform'
+import { dayOf } from '#rules'
+import { roleNameAt } from '../posts.ts'
+import { succeedKey } from '../successors.ts'
+import { type CheckedProposal, checkProposals, type Holder, type PostProposal } from './check.ts'
+import { namesCaller } from './read.ts'
+
+export interface StoredProposal {
+  id: string
+  nodeId: string
+  role: Role
+  name: string
+  phoneSealed: Buffer
+  memberId: string | null
+}
+
+type Row = StoredProposal & PostProposal & CheckedProposal
+
+const ownRow = {
+  zh: '审批人不能审批本人（或同名人员）的岗位。请重新导入该行并由其他管理员审批，或由安全管理员单独授予。',
+  en: 'An approver cannot approve a post for themselves or a namesake. Import the row again for another approver, or have it granted singly.',
+}
+const outsideScope = { zh: '该组织已不在审批人的管理范围内。', en: 'This organisation is no longer in the approver’s scope.' }
+const states = { added: 'GRANTED', unchanged: 'ALREADY_HELD', failed: 'FAILED' } as const
+
+/** A member's account is linked to their record and gets the post of a member, as at their first sign-in. */
+async function saveAccounts(ctx: Context, services: Services, granted: readonly Row[]): Promise<void> {
+  const { secrets } = services
+  const people = [...new Map(granted.toReversed().map((row) => [row.holder.id, row])).values()]
+  const accounts = people
+    .filter(({ holder }) => holder.isNew)
+    .map(({ holder: { id, name, subjectId }, phone, phoneSealed }) => ({
+      id,
+      name,
+      subjectId,
+      phoneSealed,
+      phoneHash: secrets.lookup('phone', phone),
+    }))
+  await ctx.query(insert('platform.account', accounts))
+  const members = people.flatMap(({ holder, member }) => (member === undefined ? [] : { holder, member }))
+  const links = members.map(({ holder, member }) => ({ id: holder.id, subjectId: member.id }))
+  await ctx.query(sql`
+    update platform.account a set subject_id = n.subject_id from ${relation('platform.account', links)} n
+    where a.id = n.id and a.id = any(${links.map(({ id }) => id)}::uuid[]) and a.subject_id is null`)
+  // Posts are listed in the order of granting, and the office must come first.
+  const later = { fromDay: dayOf(ctx.now), grantedAt: new Date(ctx.now.getTime() + 1) }
+  const memberships = members
+    .filter(({ holder }) => !holder.posts.some(({ role }) => role === 'MEMBER'))
+    .map(({ holder, member }) => ({ id: randomUUID(), accountId: holder.id, role: 'MEMBER', nodeId: member.organisationId, ...later }))
+  await ctx.query(insert('platform.post', memberships))
+  await welcomeGuests(
+    ctx,
+    services,
+    links.map(({ subjectId }) => subjectId),
+  )
+}
+
+function noticeOf(ctx: Context, { id, holder, role, node }: Row) {
+  const { zh, en } = roleNameAt(role, node)
+  return {
+    accountId: holder.id,
+    kind: 'identity.post',
+    title: { zh: `您担任${node.name}的${zh}`, en: `You are ${en.toLowerCase()} at ${node.name}` },
+    body: { zh: `即日起生效，审批人：${ctx.account.name}。`, en: `From today on. Approved by ${ctx.account.name}.` },
+    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    href: '/me',
+    once: `identity.grantPost:${id}`,
+  }
+}
+
+/** Checks the proposals against today's data, grants those that pass and stores each result. @returns how many were granted */
+export async function grantPortion(ctx: Context, services: Services, stored: readonly StoredProposal[]): Promise<number> {
+  // Two batches approved at once could otherwise give one person two posts that exclude each other.
+  await inTurn(ctx, 'identity.grantPortion')
+  const nodes = await services.hierarchy.findAll(ctx, new Set(stored.map(({ nodeId }) => nodeId)))
+  // Undoing an import of organisations or agencies may have removed the node.
+  const removed: Node = { ...ctx.post.node, ended: true }
+  const proposals = stored.map((row) => ({ ...row, node: nodes.get(row.nodeId) ?? removed, phone: services.secrets.open(row.phoneSealed) }))
+  function refuse({ node, name, memberId }: PostProposal, holder: Holder) {
+    if (!ctx.scope.contains(node.path)) return outsideScope
+    const person = { isCallersAccount: holder.id === ctx.account.id, name, memberId: memberId ?? holder.subjectId }
+    return namesCaller(ctx, person) ? ownRow : undefined
+  }
+  const checked = await checkProposals(ctx, services, proposals, refuse)
+  const rows = proposals.flatMap((proposal, index): Row[] => (checked[index] === undefined ? [] : [{ ...proposal, ...checked[index] }]))
+  const granted = rows.filter(({ outcome }) => outcome === 'added')
+
+  await saveAccounts(ctx, services, granted)
+  const grant = { fromDay: dayOf(ctx.now), grantedBy: ctx.account.id, grantedAt: ctx.now }
+  await ctx.query(
+    insert(
+      'platform.post',
+      granted.map(({ id, holder, role, nodeId }) => ({ id, accountId: holder.id, role, nodeId, ...grant })),
+    ),
+  )
+  const results = rows.map(({ id, outcome, message, holder }) => {
+    const isGranted = outcome === 'added'
+    return {
+      id,
+      state: states[outcome],
+      problem: message,
+      accountId: isGranted ? holder.id : null,
+      createdAccount: isGranted && holder.isNew,
+    }
+  })
+  await ctx.query(sql`
+    update identity.post_proposal p set state = n.state, problem = n.problem, account_id = n.account_id, created_account = n.created_account,
+      sms_due = n.state = 'GRANTED'
+    from ${relation('identity.post_proposal', results)} n where p.id = n.id and p.id = any(${results.map(({ id }) => id)}::uuid[])`)
+  for (const { node, holder } of granted) ctx.audit({ operation: 'identity.grantPost', county: node.county, subjectId: holder.id, rows: 1 })
+  await notify(
+    ctx,
+    granted.map((row) => noticeOf(ctx, row)),
+  )
+  await takeBack(
+    ctx,
+    granted.filter(({ role }) => role === 'BRANCH_SECRETARY').map(({ nodeId }) => succeedKey(nodeId)),
+  )
+  return granted.length
+}

@@ -1,0 +1,87 @@
+/** Reading post batches and their proposals. */
+import type { z } from 'zod'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/portal/postBatches'
+import { holds } from '#contract/roles'
+import { comesAfter, type Context, isOneOf, keyOfMoment, pageBy, pageOf, type Services, sql, wrongCursor } from '#platform'
+import { maskPhone } from '#rules'
+import { roleNameAt } from '../posts.ts'
+import { getBatchNode, isInScope, listApprovers } from './approvers.ts'
+
+type Batch = z.output<typeof contract.PostBatch>
+type Proposal = z.output<typeof contract.PostProposal>
+
+/** SQL: the name of the organisation or agency `node_id` of this table. */
+const nodeName = (table: 'b' | 'p') => sql<string>`coalesce(
+  (select short_name from organisations.organisation where id = ${sql.raw(table)}.node_id),
+  (select name from agencies.agency where id = ${sql.raw(table)}.node_id))`
+
+/** SQL: the caller proposed the batch `b`, from this account or another of theirs. */
+export const isProposer = (ctx: Context) =>
+  sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf({ accounts: sql`array[b.proposer_id]` })})`
+
+/** Does a row name the caller? As in `isOneOf`, a namesake counts unless both have a member record that tells them apart. */
+export function namesCaller({ account }: Context, person: { isCallersAccount: boolean; name: string; memberId: string | null }): boolean {
+  if (person.isCallersAccount) return true
+  return person.memberId !== null && account.subjectId !== null ? person.memberId === account.subjectId : person.name === account.name
+}
+
+const batchColumns = (ctx: Context) => sql`
+  b.id, b.title, ${nodeName('b')} as organisation_name, b.state, b.proposer_name, b.created_at, b.decider_name, b.decided_at, b.reason,
+  (select coalesce(jsonb_agg(c order by c.count desc, c.state), '[]')
+    from (select state, count(*) from identity.post_proposal where batch_id = b.id group by state) c) as counts,
+  (b.state = 'PENDING' and ${holds(ctx.post.role, 'agree:post')} and not ${isProposer(ctx)}) as may_decide`
+
+/** @throws DomainError NOT_FOUND */
+export const getBatch = (ctx: Context, id: string): Promise<Batch> =>
+  ctx.get(sql<Batch>`select ${batchColumns(ctx)} from identity.post_batch b where b.id = ${id} and ${isInScope(ctx)}`)
+
+export async function listBatches(ctx: Context, { q, state, cursor, limit }: QueryOf<typeof contract.listPostBatches>) {
+  const rows = await ctx.query(sql<Batch & { key: string }>`
+    select ${batchColumns(ctx)}, ${keyOfMoment(sql`b.created_at`)} as key from identity.post_batch b
+    where ${isInScope(ctx)} and ${comesAfter(cursor, { at: sql`b.created_at`, id: sql`b.id` })}
+      and ${state === undefined ? sql`true` : sql`b.state = ${state}`}
+      and ${q === undefined ? sql`true` : sql`strpos(concat_ws(' ', b.title, b.proposer_name, ${nodeName('b')}), ${q}) > 0`}
+    order by b.created_at desc, b.id desc limit ${limit + 1}`)
+  return pageOf(rows, limit)
+}
+
+/** @throws DomainError NOT_FOUND */
+export async function listProposals(
+  ctx: Context,
+  { secrets, hierarchy, identity }: Services,
+  { batchId, q, state, cursor = '0', limit }: QueryOf<typeof contract.listPostProposals>,
+): Promise<ReturnsOf<typeof contract.listPostProposals>> {
+  if (!/^\d{1,9}$/.test(cursor)) throw wrongCursor()
+  const batch = await getBatch(ctx, batchId)
+  const stored = await ctx.get(sql<{ nodeId: string; proposerId: string }>`
+    select node_id, proposer_id from identity.post_batch where id = ${batchId}`)
+  const batchNode = await getBatchNode(ctx, stored)
+  type Row = Pick<Proposal, 'id' | 'name' | 'role' | 'state' | 'problem' | 'isVerified'>
+  const rows = await ctx.query(sql<Row & { position: number; nodeId: string; memberId: string | null; phoneSealed: Buffer }>`
+    select p.id, p.position, p.name, p.role, p.state, p.problem, p.node_id, p.member_id, p.is_verified, p.phone_sealed from identity.post_proposal p
+    where p.batch_id = ${batchId} and p.position > ${Number(cursor)} and ${state === undefined ? sql`true` : sql`p.state = ${state}`}
+      and ${q === undefined ? sql`true` : sql`strpos(concat_ws(' ', p.name, ${nodeName('p')}), ${q}) > 0`}
+    order by p.position limit ${limit + 1}`)
+  const { items, next } = pageBy(rows, limit, ({ position }) => String(position))
+  const nodes = await hierarchy.findAll(ctx, new Set(items.map(({ nodeId }) => nodeId)))
+  const ownPhone = await identity.phoneOf(ctx, ctx.account.id)
+  const approvers = batch.state === 'PENDING' ? await listApprovers(ctx, batchNode, stored.proposerId) : []
+  ctx.audit({ operation: 'identity.listPostProposals', county: batchNode.county, subjectId: batchId, rows: items.length })
+  return {
+    batch,
+    approverNames: approvers.map(({ name }) => name),
+    next,
+    items: items.map(({ position: _position, nodeId, memberId, phoneSealed, ...row }) => {
+      const node = nodes.get(nodeId)
+      const phone = secrets.open(phoneSealed)
+      return {
+        ...row,
+        phoneMasked: maskPhone(phone),
+        organisationName: node?.name ?? '',
+        roleName: roleNameAt(row.role, node ?? batchNode),
+        isOwn: namesCaller(ctx, { isCallersAccount: phone === ownPhone, name: row.name, memberId }),
+      }
+    }),
+  }
+}

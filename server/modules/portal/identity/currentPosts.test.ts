@@ -1,0 +1,218 @@
+/**
+ * Given people with posts: who sees them, who ends them, and what takes two people.
+ *
+ * Seen to fail: with a post given again under the id of one that had ended, or in another role, to which nobody else had to agree; with one of the 三员
+ * whom one person alone ended by a last day in the past; and with the typed name shown to the second person, whoever the number belonged to.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { listEntries } from '#contract/portal/audit'
+import { putStanding } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import { getOrganisation } from '#contract/directory/organisations'
+import { endPost, findPlaces, findPostsOf, grantPost, listPosts } from '#contract/portal/posts'
+import type { Role } from '#contract/roles'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { agreed } from '../../../test/approvals.ts'
+import { registerMembers } from '../../../test/membership.ts'
+
+let place: OpenTestHouse
+let guard: Person
+let department: Person
+let town: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  guard = await place.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
+  department = await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
+  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+})
+afterAll(() => place.close())
+
+let numbers = 0
+const number = () => `197${String((numbers += 1)).padStart(8, '0')}`
+
+const at = (name: string, postId: string = randomUUID()) => ({ params: { organisationId: place.node(name).id, postId } })
+const body = (phone: string, role: Role, more: { name?: string; until?: string } = {}) => ({
+  phone,
+  name: more.name ?? '李阿普',
+  role,
+  from: '2026-01-01',
+  until: more.until ?? null,
+})
+
+/** Does the post still open the organisation it is held at? */
+const isHeld = async (person: Person, name: string) =>
+  (await person.ask(getOrganisation, { params: { organisationId: place.node(name).id } })).status === 200
+
+/** What somebody is told, also without any post. */
+async function toldTo({ headers }: Person): Promise<{ title: string; body: string }[]> {
+  const { 'x-post': _post, ...rest } = headers
+  const answer = await place.house.app.inject({ url: `/api${listNotifications.path}`, headers: rest })
+  return answer.json<{ items: { title: { zh: string }; body: { zh: string } }[] }>().items.map((item) => ({
+    title: item.title.zh,
+    body: item.body.zh,
+  }))
+}
+
+test('a place lists who holds which post there, offices before members, page by page', async () => {
+  for (const role of ['MEMBER', 'RECORDER', 'MEMBER', 'GUEST', 'BRANCH_SECRETARY'] as const) await place.signIn(role, '丙村党支部')
+  const above = await place.signIn('COMMITTEE_ADMIN', '乙镇党委')
+  const params = { organisationId: place.node('丙村党支部').id }
+  const seen: { id: string; role: Role }[] = []
+  let cursor: string | undefined
+  do {
+    const { items, next } = await above.call(listPosts, { params, query: { limit: 2, ...(cursor === undefined ? {} : { cursor }) } })
+    seen.push(...items)
+    cursor = next ?? undefined
+  } while (cursor !== undefined)
+  expect(new Set(seen.map(({ id }) => id)).size).toBe(5)
+  expect(seen.slice(0, 2).map(({ role }) => role)).toEqual(expect.arrayContaining(['RECORDER', 'BRANCH_SECRETARY']))
+  expect(await above.refusal(listPosts, { params, query: { cursor: 'office~x' } })).toMatchObject({ status: 400 })
+  expect(await town.refusal(listPosts, { params })).toMatchObject({ status: 404 })
+})
+
+describe('ending a post', () => {
+  test('a town ends the post of a branch secretary; their next request no longer has it, and they are told', async () => {
+    const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+    expect(await isHeld(secretary, '甲村党支部')).toBe(true)
+    await town.call(endPost, at('甲村党支部', secretary.postId))
+    expect(await isHeld(secretary, '甲村党支部')).toBe(false)
+    expect(await toldTo(secretary)).toEqual([
+      { title: '您不再担任甲村党支部的支部书记', body: expect.stringContaining('周丽萍') as string },
+    ])
+    expect(await town.refusal(endPost, at('甲村党支部', secretary.postId))).toMatchObject({ status: 404 })
+  })
+
+  test('a secretary ends who helps at the own branch, but neither an equal nor what a member may read', async () => {
+    const [secretary, equal] = [await place.signIn('BRANCH_SECRETARY', '乙村党支部'), await place.signIn('BRANCH_SECRETARY', '乙村党支部')]
+    const [recorder, member] = [await place.signIn('RECORDER', '乙村党支部'), await place.signIn('MEMBER', '乙村党支部')]
+    const { items } = await secretary.call(listPosts, { params: { organisationId: place.node('乙村党支部').id } })
+    const may = new Map(items.map(({ id, mayEnd }) => [id, mayEnd]))
+    expect([recorder, equal, member].map(({ postId }) => may.get(postId))).toEqual([true, false, false])
+    await secretary.call(endPost, at('乙村党支部', recorder.postId))
+    expect(await isHeld(recorder, '乙村党支部')).toBe(false)
+    expect(await secretary.refusal(endPost, at('乙村党支部', equal.postId))).toMatchObject({ status: 403, code: 'ASK_SUPERIOR' })
+    expect(await secretary.refusal(endPost, at('甲镇党委', town.postId))).toMatchObject({ status: 404 })
+  })
+
+  test('a post of the 三员 is ended by a security administrator and a second person, who is not its holder', async () => {
+    const auditor = await place.signIn('AUDITOR', '甲县委', { name: '吴凯' })
+    const holds = async () => (await auditor.ask(listEntries)).status === 200
+    const asked = at('甲县委', auditor.postId)
+    expect(await department.refusal(endPost, asked)).toMatchObject({ status: 403, code: 'ASK_SUPERIOR' })
+    expect(await guard.refusal(endPost, asked)).toMatchObject({
+      status: 409,
+      code: 'AGREEMENT_NEEDED',
+      detail: expect.stringContaining('组织部管理员或安全管理员') as string,
+    })
+    expect(await holds()).toBe(true)
+    expect((await auditor.call(listAgreements)).others).toEqual([])
+    const [waits] = (await department.call(listAgreements)).others
+    expect(waits?.about.zh).toBe('吴凯不再担任甲县委的审计管理员。')
+    const isAsked = async () => {
+      await place.catchUp()
+      return (await toldTo(department)).some(({ title, body: about }) => title.startsWith('请您同意') && about === waits?.about.zh)
+    }
+    expect(await isAsked()).toBe(true)
+    await department.call(decideAgreement, { params: { agreementId: waits?.id ?? '' }, body: { agreed: true } })
+    expect(await holds()).toBe(false)
+    // Seen to fail: whoever agreed saw no result, and was asked for ever.
+    expect((await department.call(listAgreements)).decided[0]).toMatchObject({ id: waits?.id, state: 'DONE' })
+    expect(await isAsked()).toBe(false)
+    expect(await toldTo(auditor)).toEqual([{ title: '您不再担任甲县委的审计管理员', body: expect.stringContaining('孙静') as string }])
+  })
+})
+
+describe('a post given again under its id', () => {
+  test('is not a way round the second person: neither in a role with reach, nor after it has ended', async () => {
+    const [phone, asked] = [number(), at('甲村党支部')]
+    await guard.call(grantPost, { ...asked, body: body(phone, 'RECORDER') })
+    expect(await guard.refusal(grantPost, { ...asked, body: body(phone, 'ORG_DEPARTMENT') })).toMatchObject({ code: 'ID_TAKEN' })
+
+    const [other, above] = [number(), at('甲镇党委')]
+    const give = () => guard.call(grantPost, { ...above, body: body(other, 'COMMITTEE_ADMIN') })
+    await agreed(department, give)
+    await give()
+    await department.call(endPost, above)
+    await expect(give()).rejects.toThrow('AGREEMENT_NEEDED')
+  })
+
+  test('with a last day in the past is not a way round it for the 三员', async () => {
+    const [phone, asked] = [number(), at('甲县委')]
+    await agreed(department, () => guard.call(grantPost, { ...asked, body: body(phone, 'AUDITOR') }))
+    const ending = { ...asked, body: body(phone, 'AUDITOR', { until: '2026-01-02' }) }
+    expect(await guard.refusal(grantPost, ending)).toMatchObject({
+      code: 'AGREEMENT_NEEDED',
+      detail: expect.stringContaining('2026-01-01至2026-01-02') as string,
+    })
+  })
+
+  test('says whose number it is, not what was typed', async () => {
+    const phone = number()
+    await guard.call(grantPost, { ...at('甲村党支部'), body: body(phone, 'RECORDER', { name: '李阿普' }) })
+    const typed = { ...at('甲镇党委'), body: body(phone, 'COMMITTEE_ADMIN', { name: '周丽萍' }) }
+    expect((await guard.refusal(grantPost, typed)).detail).toContain('请李阿普（')
+  })
+})
+
+test('a post given to a member of the branch ends with the membership', async () => {
+  const phone = number()
+  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const branch = place.node('甲村党支部')
+  const member = { name: '罗春兰', phone }
+  const [memberId = ''] = await registerMembers(secretary, branch, 1, member)
+  await guard.call(grantPost, { ...at('甲村党支部'), body: body(phone, 'RECORDER', { name: '罗春兰' }) })
+  const posts = async () => (await guard.call(findPostsOf, { body: { phone } })).items.map(({ role, personName }) => [role, personName])
+  expect(await posts()).toEqual([
+    ['RECORDER', '罗春兰'],
+    ['MEMBER', '罗春兰'],
+  ])
+  const params = { organisationId: branch.id, memberId }
+  const expelled = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
+  await agreed(town, () => secretary.call(putStanding, { params, body: expelled }))
+  expect(await posts()).toEqual([])
+})
+
+describe('the security administrator', () => {
+  // Was: a name and a number typed by hand that the list shows masked, and then “not proven”.
+  test('chooses somebody from the list: nothing is typed, and who is a member there is known', async () => {
+    const secretary = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
+    const [memberId = ''] = await registerMembers(secretary, place.node('乙村党支部'), 1, { name: '白世志' })
+    const member = await place.signIn('MEMBER', '乙村党支部', { memberId, name: '白世志' })
+    const chosen = { role: 'RECORDER' as const, from: '2026-01-01', until: null, holderOf: member.postId }
+    await guard.call(grantPost, { ...at('乙村党支部'), body: chosen })
+    const { items } = await guard.call(listPosts, { params: { organisationId: place.node('乙村党支部').id } })
+    expect(items.find(({ role }) => role === 'RECORDER')).toMatchObject({ personName: '白世志' })
+    expect(await guard.refusal(grantPost, { ...at('乙村党支部'), body: { ...chosen, holderOf: undefined } })).toMatchObject({ status: 400 })
+    const local = await place.signIn('SECURITY_ADMIN', '乙县委')
+    expect(await local.refusal(grantPost, { ...at('丙村党支部'), body: chosen })).toMatchObject({ status: 404 })
+  })
+
+  test('finds somebody by number, inside the own scope, so often a day, and each time on record', async () => {
+    const phone = number()
+    await guard.call(grantPost, { ...at('丙村党支部'), body: body(phone, 'RECORDER', { name: '马永福' }) })
+    const local = await place.signIn('SECURITY_ADMIN', '甲县委', { name: '杨小梅' })
+    expect(await local.call(findPostsOf, { body: { phone } })).toEqual({ items: [] })
+    const answers: number[] = []
+    for (let n = 0; n < 200; n += 1) answers.push((await local.ask(findPostsOf, { body: { phone: number() } })).status)
+    expect([answers.filter((status) => status === 200).length, answers.at(-1)]).toEqual([199, 429])
+    const auditor = await place.signIn('AUDITOR', '省委')
+    const query = { operation: 'identity.findPostsOf', person: '杨小梅', limit: 200 }
+    expect((await auditor.call(listEntries, { query })).items).toHaveLength(200)
+  })
+
+  test('finds the places below by name', async () => {
+    const { items } = await guard.call(findPlaces, { query: { q: '村党支部' } })
+    expect(items.map(({ name }) => name).toSorted()).toEqual(['丙村党支部', '乙村党支部', '甲村党支部'])
+  })
+})
+
+// Was: a slip of the mouse asked for an audit administrator of a village branch, and the second person was asked to agree to it.
+test('a branch has the posts of a branch only', async () => {
+  for (const role of ['AUDITOR', 'ORG_DEPARTMENT'] as const) {
+    const refusal = await guard.refusal(grantPost, { ...at('甲村党支部'), body: body(number(), role) })
+    expect(refusal).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.role' }] })
+  }
+})

@@ -1,0 +1,156 @@
+/** Posts as they are held today: listed at a place, found by the person, and ended by whoever looks after the place. */
+import type { z } from 'zod'
+import * as contract from '#contract/portal/posts'
+import { apart, type Role, roles } from '#contract/roles'
+import { endsBelow } from '#modules/directory/members'
+import { searchAgencies } from '#modules/directory/agencies'
+import { searchOrganisations } from '#modules/directory/organisations'
+import {
+  attempt,
+  type Context,
+  DomainError,
+  handle,
+  type Handled,
+  handleReading,
+  isId,
+  mustAgree,
+  type Node,
+  pageBy,
+  type RawBuilder,
+  type Services,
+  sql,
+  tell,
+  wrongCursor,
+} from '#platform'
+import { maskPhone } from '#rules'
+import { findWithoutPost, give } from './offices.ts'
+import { grant, ofBranches, presentPost } from './posts.ts'
+import { seekNext } from './successors.ts'
+
+interface Row {
+  id: string
+  role: Role
+  nodeId: string
+  from: string
+  until: string | null
+  accountId: string
+  personName: string
+  sealed: Buffer
+  plain: boolean
+}
+
+/** Members and guests come after those with an office. */
+const plain = sql<boolean>`p.role in ('MEMBER', 'GUEST')`
+
+const held = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<Row>`
+    select p.id, p.role, p.node_id, p.from_day as "from", p.until_day as until, p.account_id,
+      a.name as "personName", a.phone_sealed as sealed, ${plain} as plain
+    from platform.post p join platform.account a on a.id = p.account_id
+    where ${where} and (p.until_day is null or p.until_day >= platform.today()) order by ${plain}, p.id limit ${limit}`)
+
+/**
+ * Below the own place everybody but the 三员; at the own place only who helps there, not an equal. What a member may read goes with the membership.
+ * Source: GB/T 22239-2019 level 3 (三权分立), 党章 Art.4 (rights of members).
+ */
+function mayEnd({ post }: Context, role: Role, nodeId: string): boolean {
+  if (post.role === 'SECURITY_ADMIN') return true
+  if (role === 'MEMBER') return false
+  return endsBelow(post, role, nodeId) || (ofBranches.includes(role) && role !== 'BRANCH_SECRETARY')
+}
+
+const present = (ctx: Context, { secrets }: Services, node: Node, row: Row): z.output<typeof contract.HeldPost> => ({
+  ...presentPost({ ...row, node }),
+  personName: row.personName,
+  phoneMasked: maskPhone(secrets.open(row.sealed)),
+  mayEnd: mayEnd(ctx, row.role, row.nodeId),
+  takesTwo: apart.includes(row.role),
+})
+
+function after(cursor: string | undefined): RawBuilder<unknown> {
+  if (cursor === undefined) return sql`true`
+  const [last, id = ''] = cursor.split('~')
+  if (!isId(id)) throw wrongCursor()
+  return sql`(${plain}, p.id) > (${last === 'plain'}, ${id})`
+}
+
+async function list(ctx: Context, services: Services, node: Node, { cursor, limit }: { cursor?: string | undefined; limit: number }) {
+  const rows = await held(ctx, sql`p.node_id = ${node.id} and ${after(cursor)}`, limit + 1)
+  const { items, next } = pageBy(rows, limit, (last) => `${last.plain ? 'plain' : 'office'}~${last.id}`)
+  const secretary = await findWithoutPost(ctx, node)
+  return { organisationName: node.name, items: items.map((row) => present(ctx, services, node, row)), next, secretary }
+}
+
+const askSuperior = () =>
+  new DomainError('ASK_SUPERIOR', {
+    status: 403,
+    sentence: {
+      zh: '同级的岗位由上级党组织结束，管理平台的岗位由安全管理员结束；党员岗位随组织关系保留。',
+      en: 'The superior ends a post of your own rank, the security administrator one that guards the platform; that of a member stays with the membership.',
+    },
+  })
+
+/** @throws DomainError NOT_FOUND, ASK_SUPERIOR, AGREEMENT_NEEDED for the 三员 */
+async function end(ctx: Context, services: Services, node: Node, postId: string) {
+  const [post] = await held(ctx, sql`p.id = ${postId} and p.node_id = ${node.id}`, 1)
+  if (post === undefined) throw new DomainError('NOT_FOUND')
+  if (!mayEnd(ctx, post.role, node.id)) throw askSuperior()
+  const { accountId, personName, role } = post
+  const name = { zh: `${node.name}的${roles[role].zh}`, en: `${roles[role].en.toLowerCase()} at ${node.name}` }
+  if (apart.includes(role)) {
+    await mustAgree(ctx, services, {
+      operation: contract.endPost,
+      needs: 'agree:post',
+      node,
+      about: { zh: `${personName}不再担任${name.zh}。`, en: `${personName} is no longer ${name.en}.` },
+      asked: { params: { organisationId: node.id, postId } },
+      concerns: [accountId],
+    })
+  }
+  await services.identity.endPost(ctx, postId)
+  if (role === 'BRANCH_SECRETARY') await seekNext(ctx, node)
+  ctx.audit({ operation: 'identity.endPost', county: node.county, subjectId: accountId, rows: 1 })
+  ctx.after(() => services.forget(accountId))
+  await tell(ctx, [accountId], {
+    kind: 'identity.post',
+    title: { zh: `您不再担任${name.zh}`, en: `You are no longer ${name.en}` },
+    body: {
+      zh: `由${ctx.account.name}办理。如有疑问，请联系上级党组织。`,
+      en: `Done by ${ctx.account.name}. If this is wrong, ask the superior.`,
+    },
+    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    href: '/me',
+    once: `identity.endPost:${postId}`,
+  })
+  return { done: true as const }
+}
+
+/** Numbers that one security administrator may look up in a day. */
+const lookedUpADay = 200
+
+async function findOf(ctx: Context, services: Services, phone: string) {
+  const { identity, secrets } = services
+  await attempt(ctx, 'posts-of', secrets.passing('account', ctx.account.id), lookedUpADay, 86_400)
+  const account = await identity.findAccount(ctx, phone)
+  const rows = account === undefined ? [] : await held(ctx, sql`p.account_id = ${account.id}`, 200)
+  const nodes = await services.hierarchy.findAll(ctx, new Set(rows.map(({ nodeId }) => nodeId)))
+  const items = rows.flatMap((row) => {
+    const node = nodes.get(row.nodeId)
+    return node !== undefined && ctx.scope.contains(node.path) ? [present(ctx, services, node, row)] : []
+  })
+  ctx.audit({ operation: 'identity.findPostsOf', county: ctx.post.node.county, subjectId: account?.id ?? null, rows: items.length })
+  return { items }
+}
+
+export const postRoutes = (services: Services): Handled[] => [
+  handle(contract.grantPost, (ctx, { params, body, node }) => grant(ctx, services, node, params.postId, body)),
+  handle(contract.putOffice, (ctx, { node, params }) => give(ctx, services, node, params.memberId)),
+  handleReading(contract.listPosts, services, (ctx, { node, query }) => list(ctx, services, node, query)),
+  handle(contract.endPost, (ctx, { node, params }) => end(ctx, services, node, params.postId)),
+  handle(contract.findPostsOf, (ctx, { body }) => findOf(ctx, services, body.phone)),
+  handle(contract.findPlaces, async (ctx, { query }) => {
+    const { items } = await searchOrganisations(ctx, ctx.scope, { q: query.q, limit: 20 })
+    const agencies = await searchAgencies(ctx, ctx.scope, query.q, 20 - Math.min(items.length, 10))
+    return { items: [...items.slice(0, 20 - agencies.length).map(({ id, name, trail }) => ({ id, name, trail })), ...agencies] }
+  }),
+]

@@ -1,0 +1,130 @@
+/** Accounts of the demo: everybody in the branches of 金水河镇, and the people of the stories. All numbers are nobody's. */
+import { welcomeGuests } from '#modules/party-life/floating'
+import { askConfirmers } from '#modules/party-life/meetings'
+import { listPhones, memberWith } from '#modules/directory/members'
+import { findPlaces } from '#modules/directory/agencies'
+import { demoId, findNode, listNodes, seatsOf } from '#modules/directory/organisations'
+import type { Role } from '#contract/roles'
+import { type Context, insert, Scope, type Services } from '#platform'
+import { seedBatch } from '../batches/seed.ts'
+import { ofHighways, storyTellers, told } from './data.ts'
+
+const borderTown = demoId('committee', '532530102000')
+const since = '2024-01-01'
+
+/** Posts given in the same moment are listed by id: `first` comes before every other. */
+const postId = (first: boolean, ...names: string[]) => `${first ? '0' : 'f'}${demoId('post', ...names).slice(1)}`
+
+export async function seed(ctx: Context, services: Services): Promise<void> {
+  const [assessing] = await Promise.all([addHighways(ctx, services), addMembers(ctx, services), addOfficers(ctx, services)])
+  // Residents hold no post and belong to nothing.
+  for (const { name, phone, post } of told)
+    if (post.endsWith('居民')) await services.identity.openAccount(ctx, { name, phone, subjectId: null })
+  await welcomeGuests(ctx, services)
+  await seedBatch(ctx, services)
+  const borderVillage = await findNode(ctx, demoId('branch', '隔界村'))
+  if (borderVillage !== undefined) await askConfirmers(ctx, [borderVillage])
+  const offered = told.flatMap(({ office, ...person }) =>
+    office?.nodeId === demoId('highways') ? [person, ...assessing.map((each) => ({ ...person, ...each }))] : [person],
+  )
+  await ctx.query(
+    insert(
+      'identity.demo_person',
+      offered.map((person, n) => ({ ...person, place: n + 1 })),
+    ),
+  )
+}
+
+/** Each member has the post of a member; whoever leads a branch or keeps its minutes has that post first. */
+async function addMembers(ctx: Context, { identity, secrets }: Services): Promise<void> {
+  const scopes = await Promise.all(
+    [borderTown, ...new Set(storyTellers.map(({ branch }) => branch))].map(async (id) => (await findNode(ctx, id))?.path),
+  )
+  const people = (
+    await Promise.all(scopes.flatMap((path) => (path === undefined ? [] : [listPhones(ctx, secrets, new Scope(path))])))
+  ).flat()
+  const isTold = ({ phone, organisationId }: { phone: string; organisationId: string }) =>
+    storyTellers.some((s) => s.branch === organisationId && s.phone === phone)
+  const wanted = people.filter((person) => storyTellers.every((s) => s.branch !== person.organisationId) || isTold(person))
+  const seats = await seatsOf(ctx, [...new Set(wanted.map((person) => person.organisationId))])
+  const holder = (organisationId: string, role: string) =>
+    seats.find((seat) => seat.organisationId === organisationId && seat.role === role)?.memberId
+  const posts = wanted.flatMap((person): { role: Role; first: boolean; person: typeof person }[] => {
+    const { memberId, organisationId } = person
+    const recorder =
+      holder(organisationId, '组织委员') ??
+      wanted.find((p) => p.organisationId === organisationId && p.memberId !== holder(organisationId, '书记'))?.memberId
+    const own = { role: 'MEMBER' as const, first: false, person }
+    if (memberId === holder(organisationId, '书记')) return [{ role: 'BRANCH_SECRETARY', first: true, person }, own]
+    if (memberId === recorder && storyTellers.every((s) => s.branch !== organisationId))
+      return [{ role: 'RECORDER', first: true, person }, own]
+    return [own]
+  })
+  await identity.addPeople(
+    ctx,
+    posts.map(({ role, first, person: { memberId, organisationId, name, phone } }) => ({
+      accountId: demoId('account', memberId),
+      name,
+      phone,
+      subjectId: memberId,
+      postId: postId(first, memberId, role),
+      role,
+      nodeId: organisationId,
+      from: since,
+    })),
+  )
+}
+
+/** Of each prefecture's highway office: the secretary, and three members who can be called as experts. @returns those who are offered */
+async function addHighways(ctx: Context, { identity, secrets }: Services) {
+  const bureau = await findNode(ctx, demoId('highways'))
+  const offices = await listNodes(ctx, bureau?.path ?? '', ['GENERAL_BRANCH'])
+  const seats = await seatsOf(
+    ctx,
+    offices.map(({ id }) => id),
+  )
+  const posts = await Promise.all(
+    offices.map(async (office) => {
+      const people = (await listPhones(ctx, secrets, new Scope(office.path))).filter(({ phone }) =>
+        told.every((one) => one.phone !== phone),
+      )
+      const secretary = people.find(({ memberId }) => seats.some((seat) => seat.memberId === memberId))
+      const held = ({ memberId, organisationId, name, phone }: (typeof people)[number], role: Role) => ({
+        accountId: demoId('account', memberId),
+        name,
+        phone,
+        subjectId: memberId,
+        postId: postId(role !== 'MEMBER', memberId, role),
+        role,
+        nodeId: role === 'MEMBER' ? organisationId : office.id,
+        from: since,
+      })
+      const experts = people.filter((person) => person !== secretary).slice(0, 3)
+      const leading = secretary === undefined ? [] : [held(secretary, 'BRANCH_SECRETARY'), held(secretary, 'MEMBER')]
+      return [...experts.map((person) => held(person, 'MEMBER')), ...leading]
+    }),
+  )
+  await identity.addPeople(ctx, posts.flat())
+  return ofHighways.map(({ office, role, story, face }) => {
+    const n = offices.findIndex(({ id }) => id === office)
+    const person = posts[n]?.find((each) => each.role === role)
+    if (person === undefined) throw new Error(`the highway office ${office} of the demo has no ${role}`)
+    return { name: person.name, phone: person.phone, post: `${offices[n]?.name} · ${role === 'MEMBER' ? '党员' : '书记'}`, story, face }
+  })
+}
+
+/** People who run a branch of a story belong to it. Those who work at a committee or look after the machine have their membership elsewhere. */
+async function addOfficers(ctx: Context, { identity, secrets }: Services): Promise<void> {
+  const posts = await Promise.all(
+    told.map(async ({ phone, name, office }) => {
+      if (office === undefined) return []
+      const { role, nodeId } = office
+      const [node] = await findPlaces(ctx, [nodeId])
+      const subjectId = node === undefined ? null : await memberWith(ctx, secrets, node, name, phone)
+      const person = { accountId: demoId('account', subjectId ?? phone), name, phone, subjectId, nodeId, from: since }
+      const own = { ...person, role: 'MEMBER' as const, postId: postId(false, phone, 'MEMBER') }
+      return [{ ...person, role, postId: postId(true, phone, role) }, ...(subjectId === null ? [] : [own])]
+    }),
+  )
+  await identity.addPeople(ctx, posts.flat())
+}

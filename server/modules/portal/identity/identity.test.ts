@@ -1,0 +1,373 @@
+/** Given people with telephone numbers: how they sign in, on which device, what they see of it, and who may give them a post. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { listDemoPeople, listSessions, me, requestCode, revokeSession, setPassword, signIn, signOut } from '#contract/portal/identity'
+import { grantPost } from '#contract/portal/posts'
+import { getMember, putMember } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import { getOrganisation } from '#contract/directory/organisations'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { sessionCookie, sql } from '#platform'
+import { agreed } from '../../../test/approvals.ts'
+import { memberBody } from '../../../test/membership.ts'
+
+let place: OpenTestHouse
+let guard: Person
+let department: Person
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  guard = await place.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
+  department = await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
+})
+afterAll(() => place.close())
+
+let numbers = 0
+const number = () => `198${String((numbers += 1)).padStart(8, '0')}`
+
+/** Somebody with an account and a post, who has not signed in yet. */
+async function newcomer(role: 'BRANCH_SECRETARY' | 'AUDITOR' = 'BRANCH_SECRETARY'): Promise<string> {
+  const phone = number()
+  await grant(phone, role, role === 'AUDITOR' ? { at: '省委' } : {})
+  return phone
+}
+const grant = (
+  phone: string,
+  role: Parameters<typeof place.signIn>[0],
+  more: { postId?: string; at?: string; until?: string | null } = {},
+) => {
+  const postId = more.postId ?? randomUUID()
+  return agreed(department, () =>
+    guard.call(grantPost, {
+      params: { organisationId: place.node(more.at ?? '甲村党支部').id, postId },
+      body: { phone, name: '李阿普', role, from: '2026-01-01', until: more.until ?? null },
+    }),
+  )
+}
+
+/** The six digits that were sent last to this number. */
+async function codeFor(phone: string): Promise<string> {
+  await place.stranger.call(requestCode, { body: { phone } })
+  return /\d{6}/.exec(place.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
+}
+
+interface Session {
+  cookie: string
+  deviceId: string
+  headers: Record<string, string>
+}
+
+/** Signs in as a browser does and keeps the cookie. */
+async function enter(
+  phone: string,
+  how: { code?: string; password?: string; idEnd?: string; name?: string },
+  deviceId: string = randomUUID(),
+): Promise<Session> {
+  const answer = await place.house.app.inject({
+    method: 'POST',
+    url: '/api/sign-in',
+    payload: { phone, ...how, deviceId, deviceName: '红米' },
+  })
+  if (answer.statusCode !== 200) throw new Error(`${answer.statusCode} ${answer.body}`)
+  const cookie = String(answer.headers['set-cookie'])
+  expect(cookie).toMatch(/HttpOnly; SameSite=Strict/)
+  const [pair = ''] = cookie.split(';')
+  return { cookie: pair, deviceId, headers: { cookie: pair, 'x-device-id': deviceId } }
+}
+const status = async (headers: Record<string, string>) =>
+  (await place.house.app.inject({ method: 'GET', url: '/api/me', headers })).statusCode
+const refused = (body: { phone: string; code?: string; password?: string }) =>
+  place.stranger.refusal(signIn, { body: { ...body, deviceId: randomUUID() } })
+
+describe('by code', () => {
+  test('the code sent to the number opens a session, once', async () => {
+    const phone = await newcomer()
+    const code = await codeFor(phone)
+    const session = await enter(phone, { code })
+    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers: session.headers })
+    expect(answer.json()).toMatchObject({
+      name: '李阿普',
+      member: null,
+      posts: [{ role: 'BRANCH_SECRETARY', organisationName: '甲村党支部' }],
+    })
+    expect(await refused({ phone, code })).toMatchObject({ status: 401, code: 'SIGN_IN_REFUSED' })
+  })
+
+  test('five wrong codes spend the right one', async () => {
+    const phone = await newcomer()
+    const code = await codeFor(phone)
+    const wrong = code === '000000' ? '111111' : '000000'
+    for (let n = 0; n < 5; n += 1) expect(await refused({ phone, code: wrong })).toMatchObject({ status: 401 })
+    expect(await refused({ phone, code })).toMatchObject({ status: 401, code: 'SIGN_IN_REFUSED' })
+  })
+
+  test('four wrong ones do not', async () => {
+    const phone = await newcomer()
+    const code = await codeFor(phone)
+    for (let n = 0; n < 4; n += 1) await refused({ phone, code: code === '000000' ? '111111' : '000000' })
+    expect(await status((await enter(phone, { code })).headers)).toBe(200)
+  })
+
+  test('an unknown number gets the same answers, and opens the account of a resident by a name', async () => {
+    const [known, unknown] = [await newcomer(), number()]
+    const sent = await Promise.all([known, unknown].map((phone) => place.stranger.ask(requestCode, { body: { phone } })))
+    expect(sent[0]).toEqual(sent[1])
+    expect(sent[0]?.body).toEqual({ sent: true, validSeconds: 300 })
+    const answers = [await refused({ phone: known, code: '123456' }), await refused({ phone: unknown, code: '123456' })]
+    expect(answers[0]).toEqual(answers[1])
+    const code = await codeFor(unknown)
+    expect(await refused({ phone: unknown, code })).toMatchObject({ code: 'NEW_HERE', fields: [{ path: 'body.name' }] })
+    const { headers } = await enter(unknown, { code, name: '李阿香' })
+    expect((await place.house.app.inject({ method: 'GET', url: '/api/me', headers })).json()).toMatchObject({
+      name: '李阿香',
+      member: null,
+      posts: [],
+    })
+    expect(await refused({ phone: known, password: 'x' })).toEqual(await refused({ phone: unknown, password: 'x' }))
+  })
+
+  test('code and password together, or neither, are refused by name', async () => {
+    const phone = await newcomer()
+    expect(await refused({ phone })).toMatchObject({ status: 400, fields: [{ path: 'body.code' }] })
+    expect(await refused({ phone, code: '123456', password: 'x' })).toMatchObject({ status: 400 })
+  })
+
+  describe('after five minutes', () => {
+    beforeEach(() => vi.useFakeTimers({ toFake: ['Date'] }))
+    afterEach(() => vi.useRealTimers())
+
+    test('a code is no longer taken', async () => {
+      const phone = await newcomer()
+      const code = await codeFor(phone)
+      vi.setSystemTime(Date.now() + 301_000)
+      expect(await refused({ phone, code })).toMatchObject({ status: 401, code: 'SIGN_IN_REFUSED' })
+    })
+  })
+})
+
+describe('a member without an account', () => {
+  const register = async (name: string, phone: string, at = '甲村党支部') => {
+    const secretary = await place.signIn('BRANCH_SECRETARY', at)
+    const params = { organisationId: place.node(at).id, memberId: randomUUID() }
+    const body = memberBody({ name, phone, sharesPhone: true })
+    const { signIn: state } = await secretary.call(putMember, { params, body })
+    return { params, state, idEnd: body.identityNumber.slice(-4), now: async () => (await secretary.call(getMember, { params })).signIn }
+  }
+
+  // Was: somebody who had just been registered asked for a code, and was told that the number or the code was wrong.
+  test('signs in with the number in their file, as a plain member', async () => {
+    const phone = number()
+    const { params, state, now } = await register('白云芬', phone)
+    expect(state).toBe('READY')
+    const session = await enter(phone, { code: await codeFor(phone) })
+    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers: session.headers })
+    expect(answer.json()).toMatchObject({
+      name: '白云芬',
+      member: { memberId: params.memberId, organisationName: '甲村党支部' },
+      posts: [{ role: 'MEMBER' }],
+    })
+    expect(await now()).toBe('OPEN')
+  })
+
+  test('does not sign in with a number that opens an account already', async () => {
+    const taken = await newcomer()
+    expect((await register('张会计', taken)).state).toBe('NUMBER_SHARED')
+    const { headers } = await enter(taken, { code: await codeFor(taken) })
+    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers })
+    expect(answer.json()).toMatchObject({ name: '李阿普', member: null, posts: [{ role: 'BRANCH_SECRETARY' }] })
+  })
+
+  // Was: any secretary in the province saved a made-up member with somebody's number; that member then got no code, and the answer told that the number is known.
+  test('whose number somebody else has left too says who they are by the end of their identity number', async () => {
+    const phone = number()
+    const mine = await register('刀玉香', phone)
+    const made = await register('某某某', phone, '丙村党支部')
+    expect([made.state, await mine.now()]).toEqual(['READY', 'READY'])
+    const code = await codeFor(phone)
+    const deviceId = randomUUID()
+    const attempt = (body: { code: string; idEnd?: string }) => place.stranger.refusal(signIn, { body: { phone, ...body, deviceId } })
+    expect(await attempt({ code })).toMatchObject({ code: 'WHICH_MEMBER', fields: [{ path: 'body.idEnd' }] })
+    // A wrong one spends the code: it is guessed no more often than codes are sent.
+    expect(await attempt({ code, idEnd: '9999' })).toMatchObject({ code: 'SIGN_IN_REFUSED' })
+    expect(await attempt({ code, idEnd: mine.idEnd })).toMatchObject({ code: 'SIGN_IN_REFUSED' })
+    const { headers } = await enter(phone, { code: await codeFor(phone), idEnd: mine.idEnd.toLowerCase() })
+    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers })
+    expect(answer.json()).toMatchObject({ name: '刀玉香', member: { memberId: mine.params.memberId } })
+    expect([await made.now(), await mine.now()], 'nothing is told elsewhere').toEqual(['READY', 'OPEN'])
+    expect((await register('盘文亮', phone)).state, 'the own branch is told').toBe('NUMBER_SHARED')
+  })
+})
+
+// Was: nobody could change it; whoever got a new number was locked out with the old one, which a stranger has by now.
+describe('another number', () => {
+  const register = async (phone: string) => {
+    const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const params = { organisationId: place.node('甲村党支部').id, memberId: randomUUID() }
+    await secretary.call(putMember, { params, body: memberBody({ name: '龙正华', phone }) })
+    return async () => (await secretary.call(getMember, { params })).phoneMasked
+  }
+  const lastTo = (phone: string) => place.messages.findLast((message) => message.phone === phone)?.text ?? ''
+  const ask = (headers: Record<string, string>, method: 'POST' | 'PUT', url: string, payload: object) =>
+    place.house.app.inject({ method, url: `/api/me/phone${url}`, headers, payload })
+
+  test('is proved by a code sent to it; the old one is told, opens nothing any more, and the file follows', async () => {
+    const [old, now] = [number(), number()]
+    const onFile = await register(old)
+    const { headers } = await enter(old, { code: await codeFor(old) })
+    expect((await ask(headers, 'POST', '/code', { phone: now })).statusCode).toBe(200)
+    const code = /\d{6}/.exec(lastTo(now))?.[0] ?? ''
+    const wrong = code === '000000' ? '111111' : '000000'
+    expect((await ask(headers, 'PUT', '', { phone: now, code: wrong })).json()).toMatchObject({ code: 'SIGN_IN_REFUSED' })
+    expect((await ask(headers, 'PUT', '', { phone: now, code })).statusCode).toBe(200)
+    await expect.poll(() => lastTo(old)).toContain(`您以后用${await onFile()}登录`)
+    expect(await onFile()).toBe(`198****${now.slice(-4)}`)
+    expect((await enter(now, { code: await codeFor(now) })).headers).toBeDefined()
+    expect(await refused({ phone: old, code: await codeFor(old) }), 'whoever has it now is somebody new').toMatchObject({
+      code: 'NEW_HERE',
+    })
+  })
+
+  // Was: an open session of a plain member was enough to take the account for good, also of one who confirms records by their seat.
+  test('is not one that opens another account; and it asks for a fresh proof', async () => {
+    const [mine, theirs, officer, free] = [number(), await newcomer(), await newcomer(), number()]
+    await register(mine)
+    const member = await enter(mine, { code: await codeFor(mine) })
+    const move = async (headers: Record<string, string>, phone: string) => {
+      await ask(headers, 'POST', '/code', { phone })
+      return (await ask(headers, 'PUT', '', { phone, code: /\d{6}/.exec(lastTo(phone))?.[0] })).json<{ code?: string }>()
+    }
+    expect(await move(member.headers, theirs)).toMatchObject({ code: 'PHONE_TAKEN' })
+    const office = await enter(officer, { code: await codeFor(officer) })
+    const long = sql`update platform.session set proven_at = platform.now() - interval '11 minutes' where device_id = any(${[member.deviceId, office.deviceId]}::uuid[])`
+    await place.inside((ctx) => ctx.query(long))
+    place.house.services.forget()
+    expect(await move(office.headers, free)).toMatchObject({ code: 'PROOF_NEEDED' })
+    expect(await move(member.headers, free)).toMatchObject({ code: 'PROOF_NEEDED' })
+  })
+})
+
+describe('by password', () => {
+  test('set and changed by whoever has just signed in', async () => {
+    const phone = await newcomer()
+    const { headers } = await enter(phone, { code: await codeFor(phone) })
+    const set = async (payload: object) =>
+      (await place.house.app.inject({ method: 'PUT', url: '/api/me/password', headers, payload })).statusCode
+    expect(await set({ password: 'short' })).toBe(400)
+    expect(await set({ password: 'long enough 1' })).toBe(200)
+    expect(await set({ password: 'long enough 2' })).toBe(200)
+    // Was: a page on which the phone could remove a password, and nowhere set one.
+    const told = await place.house.app.inject({ url: `/api${listNotifications.path}`, headers })
+    const { items } = told.json<{ items: { kind: string; href: string }[] }>()
+    expect(items.find(({ kind }) => kind === 'identity.password')?.href).toBe('/me/password')
+    expect(await refused({ phone, password: 'long enough 1' })).toMatchObject({ status: 401 })
+    await enter(phone, { password: 'long enough 2' })
+    expect(await place.stranger.refusal(setPassword, { body: { password: 'long enough 3' } })).toMatchObject({ status: 401 })
+  })
+})
+
+describe('devices', () => {
+  test('a session works on its own device only', async () => {
+    const phone = await newcomer()
+    const { headers } = await enter(phone, { code: await codeFor(phone) })
+    expect(await status(headers)).toBe(200)
+    expect(await status({ ...headers, 'x-device-id': randomUUID() })).toBe(401)
+    expect(await status({ cookie: headers['cookie'] ?? '' })).toBe(401)
+    expect(await status({ ...headers, cookie: `${sessionCookie}=${'a'.repeat(43)}` })).toBe(401)
+  })
+
+  test('one sees the devices one is signed in on, and signs one of them out', async () => {
+    const phone = await newcomer()
+    const first = await enter(phone, { code: await codeFor(phone) })
+    const second = await enter(phone, { code: await codeFor(phone) })
+    const list = async () =>
+      (await place.house.app.inject({ method: 'GET', url: '/api/me/sessions', headers: second.headers })).json<{
+        items: { id: string; current: boolean; deviceName: string }[]
+      }>().items
+    const sessions = await list()
+    expect(sessions.map((session) => session.deviceName)).toEqual(['红米', '红米'])
+    const other = sessions.find((session) => !session.current)?.id ?? ''
+    const revoke = await place.house.app.inject({ method: 'DELETE', url: `/api/me/sessions/${other}`, headers: second.headers })
+    expect(revoke.statusCode).toBe(200)
+    expect(await status(first.headers)).toBe(401)
+    expect(await status(second.headers)).toBe(200)
+    expect(await list()).toHaveLength(1)
+    expect(await guard.refusal(revokeSession, { params: { sessionId: sessions.find((s) => s.current)?.id ?? '' } })).toMatchObject({
+      status: 404,
+    })
+  })
+
+  test('signing in again on a device takes the place of the session before', async () => {
+    const phone = await newcomer()
+    const first = await enter(phone, { code: await codeFor(phone) })
+    const again = await enter(phone, { code: await codeFor(phone) }, first.deviceId)
+    const { items } = (await place.house.app.inject({ method: 'GET', url: '/api/me/sessions', headers: again.headers })).json<{
+      items: unknown[]
+    }>()
+    expect(items).toHaveLength(1)
+  })
+
+  test('signed out is signed out', async () => {
+    const person = await place.signIn('RECORDER', '甲村党支部')
+    await person.call(signOut)
+    expect(await person.refusal(me)).toMatchObject({ status: 401 })
+    expect(await person.refusal(listSessions)).toMatchObject({ status: 401 })
+  })
+})
+
+describe('posts', () => {
+  test('only the security administrator grants, below the own place, and not to oneself', async () => {
+    const phone = number()
+    const body = { phone, name: '某', role: 'RECORDER' as const, from: '2026-01-01', until: null }
+    const params = { organisationId: place.node('甲村党支部').id, postId: randomUUID() }
+    for (const role of ['SYSTEM_ADMIN', 'AUDITOR', 'ORG_DEPARTMENT', 'BRANCH_SECRETARY'] as const) {
+      expect(await (await place.signIn(role, '省委')).refusal(grantPost, { params, body })).toMatchObject({ status: 403 })
+    }
+    const local = await place.signIn('SECURITY_ADMIN', '乙县委')
+    expect(await local.refusal(grantPost, { params, body })).toMatchObject({ status: 404 })
+    const own = number()
+    await grant(own, 'SECURITY_ADMIN', { at: '省委' })
+    const session = await enter(own, { code: await codeFor(own) })
+    const toOneself = await place.house.app.inject({
+      method: 'PUT',
+      url: `/api/organisations/${params.organisationId}/posts/${params.postId}`,
+      headers: session.headers,
+      payload: { ...body, phone: own },
+    })
+    expect(toOneself.json()).toMatchObject({ status: 409, code: 'SAME_PERSON' })
+  })
+
+  test('the security administrator reads nothing of the organisations', async () => {
+    expect(await guard.refusal(getOrganisation, { params: { organisationId: place.node('省委').id } })).toMatchObject({ status: 403 })
+  })
+
+  test('system, security and audit are three persons, and none of them has another office', async () => {
+    const phone = await newcomer('AUDITOR')
+    for (const role of ['SYSTEM_ADMIN', 'SECURITY_ADMIN', 'BRANCH_SECRETARY'] as const) {
+      const asked = {
+        params: { organisationId: place.node(role === 'BRANCH_SECRETARY' ? '甲村党支部' : '省委').id, postId: randomUUID() },
+        body: { phone, name: '吴凯', role, from: '2026-01-01', until: null },
+      }
+      expect(await guard.refusal(grantPost, asked)).toMatchObject({ status: 409, code: 'POSTS_SEPARATE', fields: [{ path: 'body.role' }] })
+    }
+    await grant(phone, 'MEMBER')
+  })
+
+  test('the same grant twice is one post; its id cannot be used for another person or place; its days must be in order', async () => {
+    const [phone, postId] = [number(), randomUUID()]
+    await grant(phone, 'RECORDER', { postId })
+    await grant(phone, 'RECORDER', { postId })
+    const { headers } = await enter(phone, { code: await codeFor(phone) })
+    const posts = async () =>
+      (await place.house.app.inject({ method: 'GET', url: '/api/me', headers })).json<{ posts: { until: string | null }[] }>().posts
+    expect(await posts()).toHaveLength(1)
+    await expect(grant(number(), 'RECORDER', { postId })).rejects.toThrow('ID_TAKEN')
+    await expect(grant(phone, 'RECORDER', { postId, at: '乙村党支部' })).rejects.toThrow('ID_TAKEN')
+    await expect(grant(phone, 'RECORDER', { postId, until: '2025-12-31' })).rejects.toThrow('body.until')
+    await grant(phone, 'RECORDER', { postId, until: '2026-01-02' })
+    expect(await posts()).toEqual([])
+  })
+})
+
+test('outside the demo no people are offered', async () => {
+  expect(await place.stranger.call(listDemoPeople)).toEqual({ zone: 'extranet', items: [] })
+})

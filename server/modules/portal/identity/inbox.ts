@@ -1,0 +1,75 @@
+import type { z } from 'zod'
+import * as contract from '#contract/portal/notifications'
+import { listMyTasks } from '#contract/portal/tasks'
+import {
+  cannot,
+  channelsOf,
+  chooseSms,
+  comesAfter,
+  DomainError,
+  done,
+  handle,
+  type Handled,
+  keyOfMoment,
+  pageOf,
+  pushKeyOf,
+  put,
+  type Services,
+  sql,
+  subscribe,
+  unsubscribe,
+} from '#platform'
+
+type Notification = z.output<typeof contract.Notification>
+
+export function inboxRoutes({ secrets, demo, tasks, zone }: Services): Handled[] {
+  /** Nobody has a way by which the daily digest could leave the intranet. @throws DomainError NOT_IN_THIS_ZONE */
+  function mustBeOutside(): void {
+    if (zone === 'intranet')
+      throw cannot(
+        'NOT_IN_THIS_ZONE',
+        '内网不发短信和推送，提醒请在“消息”里看。',
+        'The intranet sends neither text messages nor push; read your inbox.',
+      )
+  }
+  return [
+    handle(listMyTasks, async (ctx) => ({ items: await tasks(ctx) })),
+    handle(contract.listNotifications, async (ctx, { query }) => {
+      const asked = ctx.query(sql<Notification & { key: string }>`
+        select id, at, kind, title, body, because, href, read_at, ${keyOfMoment(sql`at`)} as key
+        from platform.notification where account_id = ${ctx.account.id} and ${comesAfter(query.cursor, { at: sql`at`, id: sql`id` })}
+          and ${query.asking === 'true' ? sql`kind ~ '[.]to[A-Z]'` : sql`true`}
+        order by at desc, id desc limit ${query.limit + 1}`)
+      const counted = ctx.last(sql<{ unread: number }>`
+        select count(*)::int as unread from platform.notification where account_id = ${ctx.account.id} and read_at is null`)
+      const [rows, [count]] = await Promise.all([asked, counted])
+      return { ...pageOf(rows, query.limit), unread: count?.unread ?? 0 }
+    }),
+    handle(contract.readNotification, async (ctx, { params }) => {
+      const read = await ctx.last(sql<{ id: string }>`
+        update platform.notification set read_at = coalesce(read_at, platform.now())
+        where account_id = ${ctx.account.id} and id = ${params.notificationId} returning id`)
+      if (read.length === 0) throw new DomainError('NOT_FOUND')
+      return { done: true as const }
+    }),
+    handle(contract.getNotificationChoices, async (ctx) => {
+      const [row] = await ctx.last(sql<z.output<typeof contract.NotificationChoices>>`
+        select muted, digest from platform.notification_choice where account_id = ${ctx.account.id}`)
+      return row ?? { muted: [], digest: true }
+    }),
+    handle(contract.putNotificationChoices, async (ctx, { body }) => {
+      await ctx.last(put('platform.notification_choice', ['accountId'], { accountId: ctx.account.id, ...body }))
+      return body
+    }),
+    handle(contract.getChannels, async (ctx) => ({ ...(await channelsOf(ctx)), pushKey: pushKeyOf(secrets), onlyShown: demo })),
+    handle(contract.putSms, (ctx, { body }) => {
+      mustBeOutside()
+      return done(chooseSms(ctx, body.on))
+    }),
+    handle(contract.putPush, (ctx, { body }) => {
+      mustBeOutside()
+      return done(subscribe(ctx, secrets, body))
+    }),
+    handle(contract.removePush, (ctx) => done(unsubscribe(ctx))),
+  ]
+}

@@ -1,0 +1,53 @@
+/** Identity: signing in, posts and devices, notifications and files, said in the field's words. The platform does the work. */
+import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
+import { provideOffices } from '#modules/directory/organisations'
+import type { Module } from '#platform'
+import { knowActs } from './auditActions.ts'
+import { agreementRoutes, tellAgreements } from './approvals.ts'
+import { auditRoutes } from './auditRoutes.ts'
+import { approvalTasks } from './batches/approvers.ts'
+import { batchRoutes } from './batches/routes.ts'
+import { smsJob } from './batches/sms.ts'
+import { fileRoutes } from './files.ts'
+import { postRoutes } from './currentPosts.ts'
+import { inboxRoutes } from './inbox.ts'
+import { giveToRegistered, takeBackFirstSteps } from './offices.ts'
+import { routes } from './routes.ts'
+import { seed } from './demo/seed.ts'
+
+export { addActs } from './auditActions.ts'
+export { type WatchedWish, watchedWishes } from './approvals.ts'
+export type { PostProposal, ProposalResult } from './batches/check.ts'
+export { addPostProposals, checkPostProposals, submitPostBatch } from './batches/propose.ts'
+export { openFor } from './phoneNumbers.ts'
+export { startSession } from './routes.ts'
+export { roleNameAt } from './posts.ts'
+export { withdrawPostProposals } from './batches/withdraw.ts'
+
+export const identity: Module = {
+  name: 'identity',
+  tables: [
+    {
+      table: 'identity.demo_person',
+      placement: 'reference',
+      values: { face: ['mobile', 'console', 'screen'] },
+      open: 'invented people, shown on the sign-in page',
+    },
+    { table: 'identity.post_batch', placement: 'local', values: { state: postBatchStates } },
+    {
+      table: 'identity.post_proposal',
+      placement: 'local',
+      values: { state: postProposalStates },
+      sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
+    },
+  ],
+  handlers(services) {
+    knowActs(services.operations)
+    return [routes, postRoutes, batchRoutes, agreementRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) => part(services))
+  },
+  provides: () => provideOffices(giveToRegistered),
+  projections: [tellAgreements, takeBackFirstSteps],
+  tasks: approvalTasks,
+  jobs: (services) => [smsJob(services)],
+  seed,
+}

@@ -1,0 +1,147 @@
+/** Given a branch whose secretary is registered by document: the post follows, and whoever must give it has nothing to find out or to type. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { putMember, revealIdentity } from '#contract/directory/members'
+import { listNotifications } from '#contract/portal/notifications'
+import { getOrganisation, putChange } from '#contract/directory/organisations'
+import { endPost, grantPost, listPosts, putOffice } from '#contract/portal/posts'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { sql } from '#platform'
+import { addDays, addMonths, dayOf } from '#rules'
+import { memberBody } from '../../../test/membership.ts'
+
+let place: OpenTestHouse
+let town: Person
+let guard: Person
+let department: Person
+const today = dayOf(new Date())
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  guard = await place.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
+  department = await place.signIn('ORG_DEPARTMENT', '省委')
+})
+afterAll(() => place.close())
+
+const branch = () => ({ organisationId: place.node('甲村党支部').id })
+
+async function register(name: string, phone: string | null): Promise<string> {
+  const memberId = randomUUID()
+  await town.call(putMember, { params: { ...branch(), memberId }, body: memberBody({ name, phone }) })
+  return memberId
+}
+
+/** @param on the document takes effect; the seat is said to begin long before */
+const lead = (memberId: string, on = today) =>
+  town.call(putChange, {
+    params: { ...branch(), changeId: randomUUID() },
+    body: {
+      documentNo: '甲党发〔2026〕33号',
+      decidedOn: on,
+      effectiveOn: on,
+      change: {
+        kind: 'TERM',
+        term: {
+          seq: 1,
+          startOn: addDays(today, -100),
+          nominalEndOn: addMonths(today, 60),
+          extendedTo: null,
+          seats: [{ role: '书记', memberId, name: '-', from: addDays(today, -100), until: null, source: 'ELECTED' }],
+        },
+      },
+    },
+  })
+
+const titles = async (person: Person) => {
+  await place.catchUp()
+  return (await person.call(listNotifications)).items.map(({ title }) => title.zh)
+}
+const lacking = async () => (await town.call(listPosts, { params: branch() })).secretary
+const secretaries = async () =>
+  (await town.call(listPosts, { params: branch() })).items
+    .filter(({ role }) => role === 'BRANCH_SECRETARY')
+    .map(({ personName }) => personName)
+
+// Was: the elected secretary could do nothing and heard nothing; three offices had to find out about each other, and typed the number again.
+test('the document asks for the post: the security administrator has one button, the predecessor hands over, and both hear of it', async () => {
+  const [before, next] = [await register('项敏雪', '19700000101'), await register('白世志', '19700000102')]
+  const member = await place.signIn('MEMBER', '甲村党支部', { memberId: next, name: '白世志' })
+  const former = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: before, name: '项敏雪' })
+  await lead(before, addDays(today, -100))
+  await lead(next)
+
+  expect(await lacking()).toEqual({ memberId: next, name: '白世志', asked: true })
+  expect(await titles(member)).toContain('您是甲村党支部的书记')
+  expect(await titles(guard)).toContain('请您同意：周丽萍提出的一件事')
+  // Who gives posts is the security administrator, whoever else may agree to things.
+  expect((await department.call(listAgreements)).others).toEqual([])
+  const [waits] = (await guard.call(listAgreements)).others
+  expect(waits?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时结束。.*向本人核对。$/)
+  expect(await secretaries()).toEqual(['项敏雪'])
+
+  await guard.call(decideAgreement, { params: { agreementId: waits?.id ?? '' }, body: { agreed: true } })
+  expect(await secretaries()).toEqual(['白世志'])
+  expect(await lacking()).toBeNull()
+  expect(await titles(member)).toContain('您担任甲村党支部的支部书记')
+  expect((await former.ask(listPosts, { params: branch() })).status).not.toBe(200)
+  expect(await titles(guard)).toEqual([])
+  // Was: whoever held the office before vanished from its history, and the new one had always held it.
+  const { term } = await town.call(getOrganisation, { params: branch(), query: { asOf: addDays(today, -1) } })
+  expect(term?.seats).toMatchObject([{ name: '项敏雪', role: '书记' }])
+})
+
+// Was: the secretary had died, the post was ended, and nobody heard that the branch had none to plan or confirm anything.
+test('a branch that has lost its only secretary is on the first page of whoever looks after it, until there is another', async () => {
+  const at = place.node('乙村党支部')
+  const params = { organisationId: at.id }
+  await place.signIn('BRANCH_SECRETARY', at, { name: '陈国安' })
+  const [post] = (await town.call(listPosts, { params })).items
+  await town.call(endPost, { params: { ...params, postId: post?.id ?? '' } })
+  expect(await titles(town)).toContain('乙村党支部没有书记能办事了')
+  const body = { name: '周梅红', phone: '19700000109', role: 'BRANCH_SECRETARY' as const, from: today, until: null }
+  await guard.call(grantPost, { params: { ...params, postId: randomUUID() }, body })
+  expect(await titles(town)).not.toContain('乙村党支部没有书记能办事了')
+})
+
+test('somebody without a number is secretary all the same; the page says what is lacking', async () => {
+  const memberId = await register('马永福', null)
+  await lead(memberId)
+  expect(await lacking()).toEqual({ memberId, name: '马永福', asked: false })
+  const asking = { params: { ...branch(), memberId } }
+  expect(await town.refusal(putOffice, asking)).toMatchObject({ code: 'PHONE_NEEDED', detail: expect.stringContaining('手机号') as string })
+  expect(await town.refusal(putOffice, { params: { ...branch(), memberId: randomUUID() } })).toMatchObject({ status: 404 })
+  // Or a secretary would write down a second telephone of their own, and confirm their own records with it.
+  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const { identityNumber } = await secretary.call(revealIdentity, { params: { ...branch(), memberId }, purpose: '核对' })
+  const body = memberBody({ name: '马永福', identityNumber, phone: '19700000108', version: 1 })
+  expect(await secretary.refusal(putMember, { params: { ...branch(), memberId }, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  // Was: a number written into a file made whoever signs in with it that member, before anybody had agreed.
+  const { identity } = place.house.services
+  const clerk = { id: randomUUID(), name: '张会计', phone: '19900000777', subjectId: null }
+  await place.inside((ctx) => identity.ensureAccount(ctx, clerk))
+  const other = await register('马永寿', clerk.phone)
+  await lead(other)
+  expect(await town.refusal(putOffice, { params: { ...branch(), memberId: other } })).toMatchObject({ code: 'PHONE_NEEDED' })
+  const [account] = await place.inside((ctx) =>
+    ctx.query(sql<{ of: string | null }>`select subject_id as of from platform.account where id = ${clerk.id}`),
+  )
+  expect(account).toEqual({ of: null })
+})
+
+// Was: the document opened an account without any post: the new secretary signed in to an empty app.
+test('whoever gets an account by an office reads the life of their own branch from the first day', async () => {
+  const posts = (memberId: string) =>
+    place.inside((ctx) =>
+      ctx.query(sql<{ role: string }>`
+        select p.role from platform.post p join platform.account a on a.id = p.account_id where a.subject_id = ${memberId} order by p.role`),
+    )
+  const elected = await register('龙正华', '19700000111')
+  await lead(elected)
+  expect(await posts(elected)).toEqual([{ role: 'MEMBER' }])
+  const given = await register('刀玉香', '19700000112')
+  const body = { name: '刀玉香', phone: '19700000112', role: 'RECORDER' as const, from: today, until: null }
+  await guard.call(grantPost, { params: { ...branch(), postId: randomUUID() }, body })
+  expect(await posts(given)).toEqual([{ role: 'MEMBER' }, { role: 'RECORDER' }])
+})

@@ -1,0 +1,224 @@
+/**
+ * Offices follow the documents: whoever is registered as the secretary of a branch is to have the post of one. The document asks for it by itself, filled
+ * in; a security administrator gives it. After an election on the platform two people have acted already, and it is given at once (docs/adr/0037). Source: TRUST.md, people and posts.
+ */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import type { Post as PostShape } from '#contract/portal/identity'
+import { putOffice } from '#contract/portal/posts'
+import { roles } from '#contract/roles'
+import { phoneOf } from '#modules/directory/members'
+import { type Elected, type SeatHeld, seatsOf } from '#modules/directory/organisations'
+import {
+  accountsOf,
+  cannot,
+  type Context,
+  DomainError,
+  mustAgree,
+  type Node,
+  notify,
+  type Post,
+  type Projection,
+  type Services,
+  sql,
+  takeBack,
+  tell,
+} from '#platform'
+import { dayOf, maskPhone } from '#rules'
+import { settleIn } from './phoneNumbers.ts'
+import { presentPost, refuseSeparate } from './posts.ts'
+import { led, seekNext } from './successors.ts'
+
+const role = 'BRANCH_SECRETARY'
+
+const secretaryOf = async (ctx: Context, node: Node): Promise<SeatHeld | undefined> =>
+  led.includes(node.kind) ? (await seatsOf(ctx, [node.id])).find((seat) => seat.role === '书记') : undefined
+
+/** Who is registered as the secretary and has no post for it, and whether a security administrator has been asked. */
+export async function findWithoutPost(ctx: Context, node: Node): Promise<{ memberId: string; name: string; asked: boolean } | null> {
+  const seat = await secretaryOf(ctx, node)
+  if (seat === undefined) return null
+  const { held, asked } = await ctx.get(sql<{ held: boolean; asked: boolean }>`
+    select exists (select from platform.post p join platform.account a on a.id = p.account_id where p.node_id = ${node.id} and p.role = ${role}
+        and a.subject_id = ${seat.memberId} and (p.until_day is null or p.until_day >= platform.today())) as held,
+      exists (select from platform.agreement g where g.county = ${node.county} and g.node_id = ${node.id} and g.operation = ${putOffice.id}
+        and g.state = 'ASKED' and g.good_until > ${ctx.now}) as asked`)
+  return held ? null : { memberId: seat.memberId, name: seat.name, asked }
+}
+
+/** The account of a member; made from the number in their file when there is none. @throws DomainError PHONE_NEEDED */
+async function accountOf(ctx: Context, services: Services, { memberId, name }: SeatHeld): Promise<string> {
+  const { identity, secrets } = services
+  const known = (await accountsOf(ctx, [memberId])).get(memberId)
+  if (known !== undefined) return known
+  const { phone, organisationId } = await phoneOf(ctx, secrets, memberId)
+  // Whose account a number opens already is not for a member's file to say.
+  const made = phone === null ? undefined : await identity.openAccount(ctx, { name, phone, subjectId: memberId })
+  if (made !== undefined) {
+    await settleIn(ctx, services, made, memberId, organisationId)
+    return made
+  }
+  throw cannot(
+    'PHONE_NEEDED',
+    `${name}还不能登录：请先在党员信息里填上${name}本人的手机号；这个号码已经有别的账号，就请安全管理员直接授予岗位。`,
+    `${name} cannot sign in yet: enter their own telephone number in the member's record first. If that number has an account already, the security administrator gives the post directly.`,
+  )
+}
+
+/** Whoever led the branch before, and sits beside the new secretary no more. */
+const listFormer = (ctx: Context, node: Node, seats: readonly SeatHeld[]): Promise<{ postId: string; accountId: string; name: string }[]> =>
+  ctx.query(sql<{ postId: string; accountId: string; name: string }>`
+    select p.id as "postId", a.id as "accountId", a.name from platform.post p join platform.account a on a.id = p.account_id
+    where p.node_id = ${node.id} and p.role = ${role} and (p.until_day is null or p.until_day >= platform.today())
+      and a.subject_id is not null and a.subject_id <> all(${seats.map(({ memberId }) => memberId)}::uuid[]) order by a.name, p.id`)
+
+/**
+ * The registered secretary gets the post, once a security administrator agrees; whoever led the branch before hands it over in the same moment.
+ * @param isElected the superior has just approved their election and heard their number from them, and nobody else is asked
+ * @throws DomainError NOT_FOUND when they are not the secretary, PHONE_NEEDED, POSTS_SEPARATE, AGREEMENT_NEEDED
+ */
+export async function give(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  memberId: string,
+  isElected = false,
+): Promise<z.output<typeof PostShape>> {
+  const { identity } = services
+  const seat = await secretaryOf(ctx, node)
+  if (seat?.memberId !== memberId) throw new DomainError('NOT_FOUND')
+  const accountId = await accountOf(ctx, services, seat)
+  const posts = await identity.posts(ctx, accountId)
+  const held = posts.find((post) => post.role === role && post.node.id === node.id)
+  if (held !== undefined) return presentPost(held)
+  refuseSeparate(posts, role)
+  const former = await listFormer(
+    ctx,
+    node,
+    (await seatsOf(ctx, [node.id])).filter((each) => each.role === '书记' || each.role === '副书记'),
+  )
+  const names = former.map(({ name }) => name)
+  const phone = maskPhone(await identity.phoneOf(ctx, accountId))
+  if (!isElected)
+    await mustAgree(ctx, services, {
+      operation: putOffice,
+      needs: 'grant:post',
+      node,
+      about: {
+        zh: `授予${seat.name}（${phone}）${node.name}的支部书记岗位：文件登记的书记，自${seat.from}任职。${names.length === 0 ? '' : `${names.join('、')}的支部书记岗位同时结束。`}`,
+        en: `${seat.name} (${phone}) is to have the post of branch secretary at ${node.name}: registered by document as its secretary from ${seat.from}.${names.length === 0 ? '' : ` That of ${names.join(', ')} ends in the same moment.`}`,
+      },
+      beside: { zh: '号码是支部登记的，请先向本人核对。', en: 'The branch wrote the number down: check it with them first.' },
+      asked: { params: { organisationId: node.id, memberId } },
+      concerns: [accountId],
+    })
+  const post: Post = { id: randomUUID(), role, node, from: dayOf(ctx.now), until: null }
+  await identity.putPost(ctx, { ...post, accountId, nodeId: node.id })
+  for (const { postId } of former) await identity.endPost(ctx, postId)
+  await seekNext(ctx, node)
+  ctx.audit({ operation: putOffice.id, county: node.county, subjectId: accountId, rows: 1 + former.length })
+  ctx.after(() => services.forget())
+  await tellOf(ctx, post, accountId, former)
+  return presentPost(post)
+}
+
+const beginKey = (nodeId: string) => `identity.toBegin:${nodeId}`
+
+/** The first step of a new secretary stands on their first page until a gathering is planned. */
+export const takeBackFirstSteps: Projection = {
+  name: 'identity.takeBackFirstSteps',
+  listens: ['meetings.gathering.planned'],
+  apply: (ctx, events) => takeBack(ctx, [...new Set(events.map(({ nodeId }) => beginKey(nodeId)))]),
+  async reset() {},
+}
+
+async function tellOf(ctx: Context, { id, node }: Post, accountId: string, former: readonly { accountId: string }[]): Promise<void> {
+  const because = { zh: '您的岗位有变化。', en: 'Your posts have changed.' }
+  await notify(ctx, [
+    {
+      accountId,
+      kind: 'identity.toBegin',
+      title: { zh: `您担任${node.name}的${roles[role].zh}`, en: `You are ${roles[role].en.toLowerCase()} at ${node.name}` },
+      body: { zh: '先安排支部的下一次活动。', en: 'Arrange the next gathering of the branch first.' },
+      because,
+      href: '/meetings/plan',
+      once: beginKey(node.id),
+      insteadOf: seatedKey(node),
+    },
+    ...former.map((one) => ({
+      accountId: one.accountId,
+      kind: 'identity.post',
+      title: { zh: `您不再担任${node.name}的${roles[role].zh}`, en: `You are no longer ${roles[role].en.toLowerCase()} at ${node.name}` },
+      body: { zh: '新书记已经接手。谢谢您。', en: 'The new secretary has taken over. Thank you.' },
+      because,
+      href: '/me',
+      once: `identity.putOffice:${id}`,
+    })),
+  ])
+}
+
+const seatedKey = ({ id }: Node) => `identity.seated:${id}`
+
+/** The document stands, whatever keeps a post back: the page of the branch then has a button for it. */
+function keptBack(error: unknown): void {
+  if (!(error instanceof DomainError) || error.code === 'PROOF_NEEDED') throw error
+}
+
+/** The 组织委员 keeps the records, unless they cannot sign in or look after the machine. */
+async function giveRecords(ctx: Context, services: Services, node: Node, seat: SeatHeld): Promise<void> {
+  const accountId = await accountOf(ctx, services, seat)
+  const posts = await services.identity.posts(ctx, accountId)
+  if (posts.some((post) => post.role === 'RECORDER' && post.node.id === node.id)) return
+  refuseSeparate(posts, 'RECORDER')
+  const postId = await services.identity.putPost(ctx, { accountId, role: 'RECORDER', nodeId: node.id })
+  ctx.audit({ operation: putOffice.id, county: node.county, subjectId: accountId, rows: 1 })
+  await tell(ctx, [accountId], {
+    kind: 'identity.post',
+    title: { zh: `您担任${node.name}的${roles.RECORDER.zh}`, en: `You are ${roles.RECORDER.en.toLowerCase()} at ${node.name}` },
+    body: { zh: '您是组织委员，支部的记录由您来记。', en: 'Your seat in the committee keeps the records of the branch.' },
+    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    href: '/me',
+    once: `identity.putOffice:${postId}`,
+  })
+}
+
+/** After an election the posts go with the seats, to numbers that were vouched for. Those of the outgoing end even where a successor cannot sign in yet. */
+async function handOver(ctx: Context, services: Services, node: Node, { outgoing, vouched }: Elected): Promise<void> {
+  const seats = await seatsOf(ctx, [node.id])
+  const leaders = seats.filter((seat) => seat.role === '书记' || seat.role === '副书记')
+  const secretary = leaders.find((seat) => seat.role === '书记' && vouched.includes(seat.memberId))
+  if (secretary !== undefined) await give(ctx, services, node, secretary.memberId, true).catch(keptBack)
+  const gone = (from: readonly SeatHeld[]) => outgoing.filter(({ memberId }) => !from.some((seat) => seat.memberId === memberId))
+  // A post may have been given to a number that is not in the member's file.
+  const former = await ctx.query(sql<{ id: string }>`
+    select p.id from platform.post p join platform.account a on a.id = p.account_id
+    where p.node_id = ${node.id} and (p.until_day is null or p.until_day >= platform.today()) and exists (
+      select from jsonb_to_recordset(${JSON.stringify([...gone(leaders).map((seat) => ({ ...seat, post: role })), ...gone(seats).map((seat) => ({ ...seat, post: 'RECORDER' }))])}::jsonb)
+        as s("memberId" uuid, name text, post text)
+      where p.role = s.post and (a.subject_id = s."memberId" or (a.subject_id is null and a.name = s.name)))`)
+  for (const { id } of former) await services.identity.endPost(ctx, id)
+  const recorder = seats.find((seat) => seat.role === '组织委员' && vouched.includes(seat.memberId))
+  if (recorder !== undefined) await giveRecords(ctx, services, node, recorder).catch(keptBack)
+  await seekNext(ctx, node)
+}
+
+/** Whoever was registered as the secretary is to have the post. After an election nobody is asked to give it to a number that nobody vouched for. */
+export async function giveToRegistered(ctx: Context, services: Services, node: Node, elected?: Elected): Promise<void> {
+  if (elected !== undefined && led.includes(node.kind)) return handOver(ctx, services, node, elected)
+  const without = await findWithoutPost(ctx, node)
+  if (without === null) return
+  await give(ctx, services, node, without.memberId).catch(keptBack)
+  const accountId = (await accountsOf(ctx, [without.memberId])).get(without.memberId)
+  if (accountId === undefined) return
+  await tell(ctx, [accountId], {
+    kind: 'identity.post',
+    title: { zh: `您是${node.name}的书记`, en: `You are the secretary of ${node.name}` },
+    body: {
+      zh: '已按文件登记。安全管理员授予岗位后，您就能安排活动、确认记录，到时会告诉您。',
+      en: 'A document says so. Once the security administrator has given you the post you can arrange gatherings and confirm records; you will be told.',
+    },
+    because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+    href: '/me',
+    once: seatedKey(node),
+  })
+}

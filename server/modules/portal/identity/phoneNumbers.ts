@@ -1,0 +1,126 @@
+/** The number with which somebody signs in: whose it is at the first time, and another one later. */
+import { randomUUID } from 'node:crypto'
+import { endsInCases } from '#modules/core/cases'
+import { maskedNumberValues, smsContent } from '#contract/administration/smsTemplates'
+import { welcomeGuests } from '#modules/party-life/floating'
+import { keepOwnPhone, membersWithNumber } from '#modules/directory/members'
+import { findNode } from '#modules/directory/organisations'
+import { personOf } from '#modules/directory/persons'
+import { type Context, inNameOf, type Services, tell, wrong } from '#platform'
+import { maskPhone } from '#rules'
+
+/** Whoever has an account reads the life of the branch they belong to, and of a host that had taken them in before. */
+export async function settleIn(ctx: Context, services: Services, accountId: string, memberId: string, branchId: string): Promise<void> {
+  const { identity } = services
+  if (!(await identity.posts(ctx, accountId)).some(({ role }) => role === 'MEMBER'))
+    await identity.putPost(ctx, { accountId, role: 'MEMBER', nodeId: branchId, grantedBy: null })
+  await welcomeGuests(ctx, services, [memberId])
+}
+
+/** Said only to whoever has the telephone; the code stays good. */
+const whichMember = () =>
+  wrong(
+    'WHICH_MEMBER',
+    'body.idEnd',
+    '登记这个手机号的不止一人，请再填您身份证号的后四位。',
+    'More than one person has left this number. Add the last four characters of your identity number.',
+  )
+
+/**
+ * Whoever has just proved that a number is theirs is the member who left it, and no more than that: their account is opened with it. Where several
+ * left it, they say which of them by the end of their identity number; a wrong one spends the code. Whoever is in nobody's file is a resident, by the
+ * name they give: that proves nothing, and nothing but their own cases depends on it.
+ * @returns undefined when it is none of those who left the number
+ * @throws DomainError WHICH_MEMBER, NEW_HERE
+ */
+export async function openFor(
+  ctx: Context,
+  services: Services,
+  phone: string,
+  { idEnd, name }: { idEnd?: string | undefined; name?: string | undefined },
+): Promise<{ id: string } | undefined> {
+  const { identity, secrets } = services
+  const left = await membersWithNumber(ctx, secrets, phone)
+  if (left.length === 0) return openResident(ctx, services, phone, name)
+  if (left.length > 1 && idEnd === undefined) throw whichMember()
+  const [member, another] = left.filter((one) => idEnd === undefined || one.idEnd === idEnd.toUpperCase())
+  const branch = member === undefined ? undefined : await findNode(ctx, member.organisationId)
+  if (member === undefined || another !== undefined || branch === undefined) return undefined
+  const id = await identity.openAccount(ctx, { name: member.name, phone, subjectId: member.id })
+  if (id === undefined) return undefined
+  await ctx.as(inNameOf({ id, name: member.name, subjectId: member.id, provenAt: ctx.now.toISOString() }), async (own) => {
+    await settleIn(own, services, id, member.id, branch.id)
+    own.audit({ operation: 'identity.signIn', county: branch.county, subjectId: member.id, rows: 1 })
+  })
+  return { id }
+}
+
+/**
+ * Numbers are given out again: on a device that is new, whoever has said who they are says the end of their identity number too.
+ * @throws DomainError WHICH_MEMBER when it is needed and was not given
+ */
+export async function isSamePerson(ctx: Context, services: Services, accountId: string, idEnd: string | undefined): Promise<boolean> {
+  const person = await personOf(ctx, services, accountId)
+  if (person === undefined) return true
+  const { id: personId, end } = person
+  const ends = end === null ? await ctx.as(inNameOf({ id: accountId, personId }), (own) => endsInCases(own, services, personId)) : [end]
+  if (ends.length === 0) return true
+  if (idEnd !== undefined) return ends.includes(idEnd.toUpperCase())
+  const whose = end === null ? '您申请办事时写的' : ''
+  const zh = `这部手机是第一次用。为确认是您本人，请再填${whose}身份证号的后四位。`
+  throw wrong(
+    'WHICH_MEMBER',
+    'body.idEnd',
+    zh,
+    'This device is new. To make sure that it is you, add the last four characters of your identity number.',
+  )
+}
+
+async function openResident(ctx: Context, { identity }: Services, phone: string, name: string | undefined) {
+  if (name === undefined) {
+    throw wrong('NEW_HERE', 'body.name', '第一次使用，请再填您的姓名。', 'You are here for the first time: add your name.')
+  }
+  const id = await identity.openAccount(ctx, { name, phone, subjectId: null })
+  if (id !== undefined) ctx.audit({ operation: 'identity.signIn', county: '000000', subjectId: id, rows: 1 })
+  return id === undefined ? undefined : { id }
+}
+
+/** Seconds for which the old number can still be told. */
+const aDay = 86_400
+
+/**
+ * The caller has proved that this number is theirs and signs in with it from now on; the number before is told, in case it was not them.
+ * Their other devices stay signed in: the owner can then take the number back.
+ * @throws DomainError PHONE_TAKEN when the number opens another account
+ */
+export async function changePhone(ctx: Context, services: Services, phone: string): Promise<void> {
+  const { identity, outgoing } = services
+  const { id } = ctx.account
+  const before = await identity.phoneOf(ctx, id)
+  if (before === phone) return
+  if ((await identity.findAccount(ctx, phone)) !== undefined) {
+    const zh = '这个号码已经用来登录另一个账号，请换一个号码，或联系支部书记。'
+    throw wrong(
+      'PHONE_TAKEN',
+      'body.phone',
+      zh,
+      'This number opens another account already. Use another one, or ask your branch secretary.',
+    )
+  }
+  await identity.movePhone(ctx, id, phone)
+  await keepOwnPhone(ctx, services, phone)
+  ctx.audit({ operation: 'identity.changePhone', county: ctx.caller.post?.node.county ?? '000000', subjectId: id, rows: 1 })
+  const masked = maskPhone(phone)
+  await outgoing.write(ctx, id, before, smsContent('PHONE_CHANGED', maskedNumberValues(phone)), aDay)
+  await tell(ctx, [id], {
+    kind: 'identity.phone',
+    title: { zh: `您以后用${masked}登录`, en: `You sign in with ${masked} from now on` },
+    body: {
+      zh: '由您本人更换。如果不是您，请马上换回原来的号码，并告诉支部书记。',
+      en: 'You changed it yourself. If it was not you, change it back now and tell your branch secretary.',
+    },
+    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    href: '/me/devices',
+    once: `identity.phone:${randomUUID()}`,
+  })
+}

@@ -1,0 +1,189 @@
+/** Granting posts, with the separations of TRUST.md: nobody grants to oneself, and who looks after the machine does nothing else. */
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import type { Post as PostShape } from '#contract/portal/identity'
+import { grantPost } from '#contract/portal/posts'
+import type { BodyOf } from '#contract/operation'
+import { apart, innerRoles, isAgency, isCommittee, type Role, roles } from '#contract/roles'
+import { hasMembers, memberWith } from '#modules/directory/members'
+import { directlyBelow } from '#modules/directory/organisations'
+import {
+  cannot,
+  type Context,
+  DomainError,
+  mustAgree,
+  type Node,
+  type Post,
+  type Sentence,
+  type Services,
+  sql,
+  tell,
+  wrong,
+} from '#platform'
+import { maskPhone } from '#rules'
+import { settleIn } from './phoneNumbers.ts'
+import { seekNext } from './successors.ts'
+
+export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): Sentence {
+  // The guests of a committee are those with a seat in it.
+  const { zh, en } = role === 'GUEST' && isCommittee(node) ? { zh: '班子成员', en: 'Member of the committee' } : roles[role]
+  return { zh, en }
+}
+
+export function presentPost(post: Post): z.output<typeof PostShape> {
+  return {
+    id: post.id,
+    role: post.role,
+    roleName: roleNameAt(post.role, post.node),
+    organisationId: post.node.id,
+    organisationName: post.node.name,
+    organisationKind: post.node.kind,
+    ...(post.node.parentId === null && !isAgency(post.node) ? { atTop: true } : {}),
+    county: post.node.county,
+    from: post.from,
+    until: post.until,
+  }
+}
+
+/** Being a member is no office: it goes with every post. */
+const excludes = (one: Role, other: Role) =>
+  one !== other && one !== 'MEMBER' && other !== 'MEMBER' && (apart.includes(one) || apart.includes(other))
+
+const endsBeforeItBegins = '岗位的截止日期不能早于起始日期 / a post cannot end before it begins'
+
+const branches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GROUP']
+export const ofBranches: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER', 'MEMBER', 'GUEST']
+
+/** Posts of government agencies; no other post is held there, and these nowhere else. */
+const ofAgencies: readonly Role[] = ['AGENCY_HEAD', 'CASE_OFFICER']
+
+/** Nothing is ever below these, so nobody looks after others from there. */
+const plainBranches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'GROUP']
+
+/** Why this role cannot be held at this node; undefined when it can. */
+export function findPlaceError(node: Node, role: Role): Sentence | undefined {
+  if (isAgency(node) === ofAgencies.includes(role) && (!plainBranches.includes(node.kind) || ofBranches.includes(role))) return undefined
+  const [instead, orElse] = isAgency(node)
+    ? ['请选办事机构的岗位', 'choose a post of an agency']
+    : ofAgencies.includes(role)
+      ? ['这个岗位只在办事机构授予', 'that post is held at government agencies only']
+      : ['请选支部的岗位，或换到上级党组织授予', 'choose a post of a branch, or give it at a superior organisation']
+  const zh = `${node.name}没有${roles[role].zh}这个岗位，${instead}。`
+  const en = `There is no ${roles[role].en.toLowerCase()} at ${node.name}; ${orElse}.`
+  return { zh, en }
+}
+
+const hasBranches = async (ctx: Context, organisationId: string): Promise<boolean> =>
+  (await ctx.find(sql`select from (${directlyBelow([organisationId])}) o where o.kind <> 'GROUP' limit 1`)) !== undefined
+
+/** Does the post reach beyond one branch? Then one person alone does not give it. */
+const reachesFar = async (ctx: Context, role: Role, { id, kind }: Node): Promise<boolean> =>
+  !ofBranches.includes(role) || !branches.includes(kind) || (await hasBranches(ctx, id))
+
+/** Who is meant: as it was typed, or whoever holds a post inside the caller's scope. @throws DomainError NOT_FOUND */
+async function personOf(
+  ctx: Context,
+  { identity, hierarchy }: Services,
+  { name = '', phone = '', holderOf }: BodyOf<typeof grantPost>,
+): Promise<{ name: string; phone: string }> {
+  if (holderOf === undefined) return { name, phone }
+  const holder = await ctx.get(sql<{ id: string; name: string; nodeId: string }>`
+    select a.id, a.name, p.node_id from platform.post p join platform.account a on a.id = p.account_id where p.id = ${holderOf}`)
+  const at = await hierarchy.find(ctx, holder.nodeId)
+  if (at === undefined || !ctx.scope.contains(at.path)) throw new DomainError('NOT_FOUND')
+  return { name: holder.name, phone: await identity.phoneOf(ctx, holder.id) }
+}
+
+/** @throws DomainError INVALID, SAME_PERSON, POSTS_SEPARATE, ID_TAKEN */
+export async function grant(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  postId: string,
+  body: BodyOf<typeof grantPost>,
+): Promise<z.output<typeof PostShape>> {
+  const { role, from, until } = body
+  if (services.zone !== 'intranet' && innerRoles.includes(role))
+    throw wrong('INVALID', 'body.role', '这个岗位只在内网授予。', 'That post is granted on the intranet only.')
+  const { name, phone } = await personOf(ctx, services, body)
+  if (until !== null && until < from) throw new DomainError('INVALID', { fields: [{ path: 'body.until', message: endsBeforeItBegins }] })
+  const { identity } = services
+  // Whoever is a member here is known as that member: the post then ends with the membership.
+  const branch = { ...node, id: (node.kind === 'GROUP' ? node.parentId : null) ?? node.id }
+  const subjectId = await memberWith(ctx, services.secrets, branch, name, phone)
+  const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId })
+  if (accountId === ctx.account.id) throw toOneself()
+  const held = await ctx.query(sql<{ id: string; accountId: string; nodeId: string; role: Role; from: string; until: string | null }>`
+    select id, account_id, node_id, role, from_day as "from", until_day as until from platform.post
+    where id = ${postId} or (account_id = ${accountId} and (until_day is null or until_day >= platform.today()))`)
+  const before = held.find((post) => post.id === postId)
+  if (before !== undefined && (before.accountId !== accountId || before.nodeId !== node.id || before.role !== role))
+    throw new DomainError('ID_TAKEN')
+  const misplaced = findPlaceError(node, role)
+  if (misplaced !== undefined) throw new DomainError('INVALID', { fields: roleField(misplaced) })
+  refuseSeparate(
+    held.filter((post) => post.id !== postId && post.accountId === accountId),
+    role,
+  )
+  // A branch knows its own people. Somebody else may be a second number of whoever gives the post; a branch without members has nothing to read yet.
+  const isStranger =
+    subjectId === null && (held.some((post) => post.accountId === accountId && post.nodeId !== node.id) || (await hasMembers(ctx, branch)))
+  // Other days need a second person too: they can bring back a post that has ended, or end one of the 三员.
+  if ((before?.from !== from || before.until !== until) && (isStranger || (await reachesFar(ctx, role, node)))) {
+    // Whose number it is, not what was typed: the other person must know whom they agree to.
+    const known = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
+    const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', the name is not proven' } : { zh: '', en: '' }
+    await mustAgree(ctx, services, {
+      operation: grantPost,
+      needs: 'agree:post',
+      node,
+      about: {
+        zh: `请${known.name}（${maskPhone(phone)}${unproven.zh}）担任${node.name}的${roles[role].zh}，${from}${until === null ? '起' : `至${until}`}。`,
+        en: `${known.name} (${maskPhone(phone)}${unproven.en}) is to be ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
+      },
+      asked: { params: { organisationId: node.id, postId }, body },
+      matter: [node.id, accountId, role],
+      concerns: [accountId],
+    })
+  }
+  await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from, until })
+  if (role === 'BRANCH_SECRETARY') await seekNext(ctx, node)
+  if (subjectId !== null) await settleIn(ctx, services, accountId, subjectId, branch.id)
+  ctx.audit({ operation: 'identity.grantPost', county: node.county, subjectId: accountId, rows: 1 })
+  ctx.after(() => services.forget(accountId))
+  const { zh, en } = roles[role]
+  await tell(ctx, [accountId], {
+    kind: 'identity.post',
+    title: { zh: `您担任${node.name}的${zh}`, en: `You are ${en.toLowerCase()} at ${node.name}` },
+    body: { zh: `从${from}起。由${ctx.account.name}办理。`, en: `From ${from} on. Done by ${ctx.account.name}.` },
+    because: { zh: '您的岗位有变化。', en: 'Your posts have changed.' },
+    href: '/me',
+    once: `identity.grantPost:${postId}:${from}:${until ?? ''}`,
+  })
+  return presentPost({ id: postId, role, node, from, until })
+}
+
+const toOneself = () =>
+  cannot(
+    'SAME_PERSON',
+    '不能给自己授予岗位，请由另一名安全管理员办理。',
+    'Nobody grants a post to oneself; ask another security administrator.',
+  )
+
+const roleField = ({ zh, en }: Sentence) => [{ path: 'body.role', message: `${zh} / ${en}` }]
+
+/** @throws DomainError POSTS_SEPARATE when somebody with these posts cannot have this one */
+export function refuseSeparate(posts: readonly { role: Role }[], wanted: Role): void {
+  const sentence = findSeparationError(posts, wanted)
+  if (sentence !== undefined) throw new DomainError('POSTS_SEPARATE', { sentence, fields: roleField(sentence) })
+}
+
+/** Why the holder of these posts cannot have this one; undefined when they can. */
+export function findSeparationError(posts: readonly { role: Role }[], wanted: Role): Sentence | undefined {
+  const held = posts.find((post) => excludes(post.role, wanted))?.role
+  if (held === undefined) return undefined
+  return {
+    zh: `此人已是${roles[held].zh}，不能兼任${roles[wanted].zh}：系统、安全、审计三员相互独立，也不兼业务岗位。`,
+    en: `This person is ${roles[held].en.toLowerCase()} already and cannot be ${roles[wanted].en.toLowerCase()} as well.`,
+  }
+}

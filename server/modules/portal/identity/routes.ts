@@ -1,0 +1,300 @@
+import { randomUUID } from 'node:crypto'
+import type { z } from 'zod'
+import * as contract from '#contract/portal/identity'
+import type { Operation } from '#contract/operation'
+import { type Role, roles } from '#contract/roles'
+import { smsContent } from '#contract/administration/smsTemplates'
+import { membersWithNumber, ownCounties } from '#modules/directory/members'
+import { countiesOf } from '#modules/directory/persons'
+import {
+  attempt,
+  type Call,
+  cannot,
+  type Claimant,
+  type Context,
+  DomainError,
+  handle,
+  type Handled,
+  handleInSteps,
+  hashPassword,
+  isPassword,
+  knownCookie,
+  listLooks,
+  refused,
+  type Services,
+  sessionCookie,
+  sessionDays,
+  type SmsLimits,
+  sql,
+  tell,
+  type Within,
+} from '#platform'
+import { nameOfAct } from './auditActions.ts'
+import { changePhone, isSamePerson, openFor } from './phoneNumbers.ts'
+import { presentPost } from './posts.ts'
+
+const smsState = async (ctx: Context, { outgoing }: Services) => ((await outgoing.canSend(ctx)) ? {} : { withoutSms: true as const })
+
+async function presentMe(ctx: Context, services: Services, accountId: string, sessionId: string): Promise<z.output<typeof contract.Me>> {
+  const account = await ctx.get(sql<{ name: string; subjectId: string | null; hasPassword: boolean }>`
+    select name, subject_id, password_hash is not null as "hasPassword" from platform.account where id = ${accountId}`)
+  const posts = await services.identity.posts(ctx, accountId)
+  const home = posts.find((post) => post.role === 'MEMBER')?.node
+  return {
+    accountId,
+    name: account.name,
+    member:
+      account.subjectId === null || home === undefined
+        ? null
+        : { memberId: account.subjectId, county: home.county, organisationId: home.id, organisationName: home.name },
+    posts: posts.map(presentPost),
+    sessionId,
+    hasPassword: account.hasPassword,
+    demo: services.demo,
+    zone: services.zone,
+    ...(await smsState(ctx, services)),
+  }
+}
+
+const knownDays = 400
+/** Codes to numbers that open nothing yet, for one network: a village, or a carrier's gateway. */
+const newNumbersAnHour = 200
+/** Codes to other numbers than their own that one person may ask for. */
+const newPhonesADay = 10
+
+/** Signs a person in on the calling device, after they have proved who they are: opens the session and sets the cookies. */
+export async function startSession(
+  ctx: Context,
+  services: Services,
+  accountId: string,
+  { body, device, answer }: Pick<Call<Operation>, 'device' | 'answer'> & { body: { phone: string; deviceId: string; deviceName: string } },
+): Promise<z.output<typeof contract.Me>> {
+  const token = await services.identity.openSession(ctx, accountId, body.deviceId, body.deviceName)
+  answer.cookie(sessionCookie, token, sessionDays * 86_400)
+  answer.cookie(knownCookie, device.remember(body.phone), knownDays * 86_400)
+  const { id } = await ctx.get(sql<{ id: string }>`
+    select id from platform.session where account_id = ${accountId} and device_id = ${body.deviceId} and revoked_at is null
+    order by created_at desc, id desc limit 1`)
+  // One device, one session: the last sign-in takes the place of those before it.
+  await ctx.query(sql`
+    update platform.session set revoked_at = platform.now()
+    where account_id = ${accountId} and device_id = ${body.deviceId} and id <> ${id} and revoked_at is null`)
+  return presentMe(ctx, services, accountId, id)
+}
+
+/** Sets or removes the password and tells the owner, in case it was not them. */
+async function changePassword(ctx: Context, { identity, forget }: Services, hashed: string | null) {
+  await identity.setPassword(ctx, hashed)
+  const county = ctx.caller.post?.node.county ?? '000000'
+  ctx.audit({ operation: hashed === null ? 'identity.removePassword' : 'identity.setPassword', county, subjectId: ctx.account.id, rows: 1 })
+  await tell(ctx, [ctx.account.id], {
+    kind: 'identity.password',
+    title:
+      hashed === null
+        ? { zh: '登录密码已取消', en: 'Your password was removed' }
+        : { zh: '登录密码已更换', en: 'Your password was changed' },
+    body: {
+      zh: '其他设备已经退出。如果不是您本人，请马上用短信验证码登录，重设或取消密码。',
+      en: 'Other devices were signed out. If this was not you, sign in by code now and set or remove the password.',
+    },
+    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    href: '/me/password',
+    once: `identity.password:${randomUUID()}`,
+  })
+  ctx.after(forget)
+  return { done: true as const }
+}
+
+export function routes(services: Services): Handled[] {
+  const { identity, proofs, outgoing, demo } = services
+
+  /** @throws DomainError NOT_IN_THIS_ZONE on a real intranet, where a password is the only way in; SMS_NOT_CONFIGURED without a provider */
+  async function mustHaveCodes(ctx: Context): Promise<SmsLimits> {
+    if (services.zone === 'intranet' && !demo)
+      throw cannot(
+        'NOT_IN_THIS_ZONE',
+        '内网不发短信，只用密码登录。还没有密码或忘了密码，请找运维人员领取。',
+        'The intranet sends no text messages; people sign in by password. Whoever runs it hands you one.',
+      )
+    const limits = await outgoing.limits(ctx)
+    if (limits === undefined)
+      throw cannot(
+        'SMS_NOT_CONFIGURED',
+        '本平台尚未开通短信服务，请使用密码。首次登录或忘记密码，请向管理员领取激活码。',
+        'SMS is not set up yet. Use your password. For a first sign-in or a forgotten password, ask an administrator for an activation code.',
+      )
+    return limits
+  }
+
+  type From = Pick<Call<Operation>, 'network' | 'device'>
+
+  /** The device's own mark says that its owner has signed in there; it does not know what they did elsewhere since. */
+  const claim = async (ctx: Context, phone: string, { network, device }: From): Promise<Claimant> => ({
+    phone,
+    deviceId: device.id,
+    network,
+    isKnown: device.has(phone) && (await identity.isDeviceOf(ctx, phone, device.id)),
+  })
+
+  /**
+   * Makes a code and lets it leave after the commit, so that a slow gateway holds up nobody. Any number may become a resident's; such codes
+   * wait in a line of their own, and no more than so many leave for one network: the answer is the same, and so is its time.
+   */
+  async function sendCode(ctx: Context, phone: string, from: From) {
+    const limits = await mustHaveCodes(ctx)
+    const claimant = await claim(ctx, phone, from)
+    const { code, validSeconds } = await proofs.makeCode(ctx, claimant, limits)
+    // Both are asked for whatever the first says.
+    const [account, [member]] = [await identity.findAccount(ctx, phone), await membersWithNumber(ctx, services.secrets, phone)]
+    const isKnown = (account ?? member) !== undefined
+    if (code !== undefined) {
+      const content = smsContent('CODE', { code }, { text: `验证码 ${code}，${validSeconds / 60} 分钟内有效。` })
+      const leaves = isKnown || (await mayBeNew(ctx, from.network))
+      await outgoing.write(ctx, `${isKnown ? '' : 'new '}${lineOf(claimant)}`, phone, content, leaves ? validSeconds : 0)
+    }
+    return { sent: true as const, validSeconds, ...(demo && code !== undefined ? { demoCode: code } : {}) }
+  }
+
+  /** Made-up numbers are no way to use up the gateway, nor to bother strangers. */
+  const mayBeNew = (ctx: Context, network: string): Promise<boolean> =>
+    attempt(ctx, 'new-number', services.secrets.passing('network', network), newNumbersAnHour, 3600).then(
+      () => true,
+      () => false,
+    )
+
+  /** Whoever signed in on this device before has a place of their own in line. */
+  const lineOf = ({ isKnown, deviceId, network }: Claimant) => (isKnown ? deviceId : network)
+
+  /** Whose account it is; that somebody tried a real one in vain is on record. @throws DomainError SIGN_IN_REFUSED */
+  function owner(ctx: Context, account: { id: string } | undefined, right: boolean): string {
+    if (account !== undefined && !right) ctx.audit({ operation: 'identity.signIn', county: '000000', subjectId: account.id, rows: 0 })
+    if (account === undefined || !right) throw refused()
+    return account.id
+  }
+
+  /** Does this prove that it is the owner of the number? The slow part holds no connection. @throws DomainError SIGN_IN_REFUSED */
+  async function prove(
+    phone: string,
+    from: From,
+    {
+      code,
+      password,
+      ...says
+    }: { code?: string | undefined; password?: string | undefined; idEnd?: string | undefined; name?: string | undefined },
+    within: Within,
+  ) {
+    if (code !== undefined) {
+      return within(async (ctx) => {
+        const claimant = await claim(ctx, phone, from)
+        const right = await proofs.isCode(ctx, claimant, code)
+        const account = await identity.findAccount(ctx, phone)
+        if (right && account !== undefined && !claimant.isKnown && !(await isSamePerson(ctx, services, account.id, says.idEnd)))
+          throw refused()
+        return owner(ctx, account ?? (right ? await openFor(ctx, services, phone, says) : undefined), right)
+      })
+    }
+    const { claimant, account } = await within(async (ctx) => {
+      const who = await claim(ctx, phone, from)
+      await proofs.countPassword(ctx, who)
+      return { claimant: who, account: await identity.findAccount(ctx, phone) }
+    })
+    const right = await isPassword(
+      claimant.isKnown ? 'known' : 'strangers',
+      lineOf(claimant),
+      account?.passwordHash ?? null,
+      password ?? '',
+    )
+    return within((ctx) => Promise.resolve(owner(ctx, account, right)))
+  }
+
+  return [
+    handle(contract.requestCode, (ctx, call) => sendCode(ctx, call.body.phone, call)),
+    handleInSteps(contract.signIn, async (call, within) => {
+      const { body } = call
+      if ((body.code === undefined) === (body.password === undefined)) {
+        throw new DomainError('INVALID', {
+          fields: [{ path: 'body.code', message: '请填写验证码或密码其中一项。 / give either the code or the password' }],
+        })
+      }
+      const accountId = await prove(body.phone, call, body, within)
+      return within((ctx) => startSession(ctx, services, accountId, call))
+    }),
+    handle(contract.requestProof, async (ctx, call) => sendCode(ctx, await identity.phoneOf(ctx, ctx.account.id), call)),
+    handleInSteps(contract.prove, async (call, within) => {
+      const phone = await within((ctx) => identity.phoneOf(ctx, ctx.account.id))
+      await prove(phone, call, call.body, within)
+      return within(async (ctx) => {
+        await identity.prove(ctx)
+        ctx.after(() => services.forget(ctx.account.id))
+        return { done: true as const }
+      })
+    }),
+    handle(contract.me, (ctx) => presentMe(ctx, services, ctx.account.id, ctx.account.sessionId)),
+    handle(contract.signOut, async (ctx, { query, answer }) => {
+      await identity.signOut(ctx)
+      answer.cookie(sessionCookie, 'out', 0)
+      if (query.terminal === 'shared') answer.cookie(knownCookie, 'out', 0)
+      ctx.after(() => services.forget(ctx.account.id))
+      return { done: true as const }
+    }),
+    handle(contract.listSessions, async (ctx) => ({
+      items: await ctx.query(sql<z.output<typeof contract.Session>>`
+        select id, device_name, created_at, used_on, id = ${ctx.account.sessionId} as current
+        from platform.session where account_id = ${ctx.account.id} and revoked_at is null and expires_at > platform.now() order by used_on desc, created_at desc`),
+    })),
+    handle(contract.revokeSession, async (ctx, { params }) => {
+      await ctx.get(sql<{ id: string }>`
+        update platform.session set revoked_at = coalesce(revoked_at, platform.now()) where id = ${params.sessionId} and account_id = ${ctx.account.id} returning id`)
+      ctx.after(() => services.forget(ctx.account.id))
+      return { done: true as const }
+    }),
+    handleInSteps(contract.setPassword, async ({ body, caller }, within) => {
+      const hashed = await hashPassword(caller.account?.id ?? '', body.password)
+      return within((ctx) => changePassword(ctx, services, hashed))
+    }),
+    handle(contract.removePassword, async (ctx) => {
+      await mustHaveCodes(ctx)
+      return changePassword(ctx, services, null)
+    }),
+    handle(contract.requestNewPhone, async (ctx, call) => {
+      await attempt(ctx, 'new-phone', services.secrets.passing('account', ctx.account.id), newPhonesADay, 86_400)
+      return sendCode(ctx, call.body.phone, call)
+    }),
+    handle(contract.changePhone, async (ctx, call) => {
+      const { phone, code } = call.body
+      if (!(await proofs.isCode(ctx, await claim(ctx, phone, call), code))) throw refused()
+      await changePhone(ctx, services, phone)
+      call.answer.cookie(knownCookie, call.device.remember(phone), knownDays * 86_400)
+      return { done: true as const }
+    }),
+    handle(contract.listDemoPeople, async (ctx) => ({
+      zone: services.zone,
+      ...(await smsState(ctx, services)),
+      items: services.demo
+        ? await ctx.query(
+            sql<z.output<typeof contract.DemoPerson>>`select phone, name, post, tale, story, face from identity.demo_person order by place`,
+          )
+        : [],
+    })),
+    handle(contract.listWhoLooked, async (ctx, { node }) => {
+      const { subjectId, personId, posts } = ctx.account
+      const home = posts.find((post) => post.role === 'MEMBER')?.node ?? node
+      const records = [
+        ...(subjectId === null
+          ? []
+          : [...new Set([home.county, ...(await ownCounties(ctx))])].map((county) => ({ county, id: subjectId }))),
+        ...(personId === null ? [] : (await countiesOf(ctx)).map((county) => ({ county, id: personId }))),
+      ]
+      const looks: Awaited<ReturnType<typeof listLooks>> = []
+      for (const { county, id } of records) looks.push(...(await listLooks(ctx, county, id)))
+      looks.sort((a, b) => (a.at < b.at ? 1 : -1))
+      return {
+        items: looks.map(({ postRole, ...look }) => ({
+          ...look,
+          operationName: nameOfAct(look.operation),
+          post: postRole === null ? '' : roles[postRole as Role].zh,
+        })),
+      }
+    }),
+  ]
+}

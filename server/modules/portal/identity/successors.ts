@@ -1,0 +1,25 @@
+/** A branch whose last secretary has left the post: somebody has to be the next. */
+import { whoElse } from '#modules/directory/organisations'
+import { type Context, holdersOf, type Node, takeBack, tell } from '#platform'
+
+/** Kinds that are led by a 支部书记. */
+export const led = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
+
+export const succeedKey = (nodeId: string) => `identity.toSucceed:${nodeId}`
+
+/** When nobody is left who can act for a branch, whoever looks after it is asked for the next, until there is one. */
+export async function seekNext(ctx: Context, node: Node): Promise<void> {
+  if (!led.includes(node.kind)) return
+  if ((await holdersOf(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return takeBack(ctx, [succeedKey(node.id)])
+  await tell(ctx, await whoElse(ctx, node, 'change:organisation', { accounts: [] }), {
+    kind: 'identity.toSucceed',
+    title: { zh: `${node.name}没有书记能办事了`, en: `Nobody can act as secretary of ${node.name} any more` },
+    body: {
+      zh: '活动没有人安排和确认。请登记新的书记，岗位随文件授予。',
+      en: 'Nobody arranges or confirms its gatherings. Enter the new secretary; the post comes with the document.',
+    },
+    because: { zh: `您负责${node.name}的设置。`, en: `You answer for how ${node.name} is set up.` },
+    href: `/console/o/${node.id}/changes?new=TERM`,
+    once: succeedKey(node.id),
+  })
+}

@@ -1,0 +1,81 @@
+/** An area has a head in each tree: its government, centre or station, and the party organisation that leads it. */
+import { agencyId } from '#modules/directory/agencies'
+import { leadsPlace } from '#modules/core/cases'
+import { reportMeasureNames, type ReportMeasure } from '#contract/portal/measures'
+import { type Context, hiddenAmong, type Node, sql } from '#platform'
+
+export interface Head {
+  id: string
+  county: string
+}
+
+export interface Area {
+  code: string
+  name: string
+  parentCode: string | null
+  office: Head
+  /** Not every village has one. */
+  party: Head | undefined
+}
+
+export const officeOf = (code: string): Head => ({ id: agencyId(code), county: code.slice(0, 6) })
+
+/** From the county down to this area; nothing for an area above the counties. */
+const lineOf = (code: string): string[] =>
+  code.slice(4, 6) === '00' ? [] : [...new Set([6, 9, 12].map((digits) => code.slice(0, digits).padEnd(12, '0')))]
+
+async function readAreas(ctx: Context, code: string, parents: readonly string[]): Promise<Area[]> {
+  const rows = await ctx.query(sql<Omit<Area, 'office' | 'party'> & { party: Head | null }>`
+    with party as materialized (
+      select distinct on (area_code) area_code, id, county from (
+        select * from organisations.organisation where kind = 'LOCAL_COMMITTEE' and dissolved_on is null and area_code like '%000000'
+        union all select * from organisations.organisation o where area_code ~>=~ ${code.slice(0, 6)} and area_code ~<=~ ${`${code.slice(0, 6)}999999`} and ${leadsPlace}
+          and (area_code like '%000' or starts_with(area_code, ${code.slice(0, 9)}))) o
+      order by area_code, below desc, path)
+    select a.code, a.short_name as name, a.parent_code, (select json_build_object('id', id, 'county', county) from party where area_code = a.code) as party
+    from areas.area a where a.code = any(${parents}::text[]) or a.parent_code = any(${parents}::text[]) order by a.code`)
+  return rows.map((row) => ({ ...row, office: officeOf(row.code), party: row.party ?? undefined }))
+}
+
+/**
+ * The area that this place leads, and `around` it: itself, those directly below, and those above and beside it up to its county. Nothing for a department, a firm's
+ * committee, or one branch among several of a village.
+ */
+export async function ledBy(ctx: Context, node: Node): Promise<{ area: Area; around: Area[] } | undefined> {
+  const { code } = await ctx.get(sql<{ code: string }>`
+    select area_code as code from organisations.organisation where id = ${node.id} union all select area_code from agencies.agency where id = ${node.id}`)
+  const around = await readAreas(ctx, code, [...lineOf(code), code])
+  const area = around.find((each) => each.code === code && isHeadOf(each, node.id))
+  return area && { area, around }
+}
+
+export const isHeadOf = ({ office, party }: Area, id: string): boolean => office.id === id || party?.id === id
+
+type Figures = Record<ReportMeasure, number>
+
+/**
+ * The reports of an area as far as they may be shown. Below the county a small number could point at whoever reported: it is null, and so is whatever would
+ * give it away. Decided from the county downwards, and the same for every reader.
+ */
+export function shownReports(
+  { area, around }: { area: Area; around: readonly Area[] },
+  figuresOf: (office: Head) => Figures,
+): (code: string) => Record<ReportMeasure, number | null> {
+  const figures = new Map(around.map(({ code, office }) => [code, figuresOf(office)]))
+  const counted = (code: string, name: ReportMeasure) => figures.get(code)?.[name] ?? 0
+  const hidden = new Set<string>()
+  for (const name of reportMeasureNames) {
+    for (const code of lineOf(area.code)) {
+      const parts = around.flatMap((part) =>
+        part.parentCode === code ? [{ id: `${part.code} ${name}`, count: counted(part.code, name) }] : [],
+      )
+      const [isShown, sum] = [!hidden.has(`${code} ${name}`), counted(code, name)]
+      const hiding = hiddenAmong(isShown, sum, parts)
+      // Where what is shown makes up the sum, everybody can see that the others have none.
+      const isAllShown = isShown && sum === parts.reduce((all, { id, count }) => all + (hiding.has(id) ? 0 : count), 0)
+      if (!isAllShown) for (const id of hiding) hidden.add(id)
+    }
+  }
+  return (code) =>
+    Object.fromEntries(reportMeasureNames.map((name) => [name, hidden.has(`${code} ${name}`) ? null : counted(code, name)])) as Figures
+}

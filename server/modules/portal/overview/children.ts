@@ -1,0 +1,25 @@
+/** Organisations directly below others, with what a list shows. */
+import { asListed, directlyBelow, type Kind, stoodBelow } from '#modules/directory/organisations'
+import { type Context, type RawBuilder, sql } from '#platform'
+
+export interface Child {
+  id: string
+  county: string
+  parentId: string
+  name: string
+  shortName: string
+  kind: Kind
+  areaCode: string
+  children: number
+}
+
+const shown = sql`id, county, parent_id, name, short_name, kind, area_code, children`
+const inOrder = <Row extends Child>(below: RawBuilder<unknown>, more = sql``) =>
+  sql<Row>`select ${shown}${more} from (${below}) o order by ${asListed}`
+
+/** Living ones directly below these organisations now, in the order of their places. */
+export const listBelow = (ctx: Context, superiorIds: readonly string[]): Promise<Child[]> => ctx.query(inOrder(directlyBelow(superiorIds)))
+
+/** Those that stood directly below in a month, also if they ended in it; `stays`: they stand there still. */
+export const listInMonth = (ctx: Context, superiorId: string, month: string): Promise<(Child & { stays: boolean; ended: boolean })[]> =>
+  ctx.query(inOrder(stoodBelow(superiorId, month), sql`, stays, ended`))

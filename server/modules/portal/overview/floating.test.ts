@@ -1,0 +1,76 @@
+/** Members working away: shown where nobody can be singled out, also not by opening one line after another. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putRegistration, takeStep } from '#contract/party-life/floating'
+import { getOverview } from '#contract/portal/overview'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { departure, today } from '../../../test/floating.ts'
+import { registerMembers } from '../../../test/membership.ts'
+
+let house: OpenTestHouse
+let admin: Person
+const away = { 甲村党支部: 2, 乙村党支部: 9, 丙村党支部: 8 }
+
+const seenBy = async (person: Person, name: string) => {
+  const { measures, children } = await person.call(getOverview, { params: { organisationId: house.node(name).id } })
+  return { sum: measures.floating, parts: Object.fromEntries(children.map((child) => [child.shortName, child.measures.floating])) }
+}
+
+beforeAll(async () => {
+  house = await openTestHouse()
+  admin = await house.signIn('ORG_DEPARTMENT', '省委')
+  for (const [branch, count] of Object.entries(away)) {
+    const secretary = await house.signIn('BRANCH_SECRETARY', branch)
+    await registerMembers(secretary, house.node(branch), count, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
+  }
+  await house.catchUp()
+})
+afterAll(() => house.close())
+
+test('sums that are large enough are shown', async () => {
+  expect(await seenBy(admin, '省委')).toEqual({ sum: 19, parts: { 甲县委: 11, 乙县委: 8 } })
+  expect(await seenBy(admin, '乙镇党委')).toEqual({ sum: 8, parts: { 丙村党支部: 8 } })
+})
+
+test('a small number is hidden together with the one that would give it away', async () => {
+  expect(await seenBy(admin, '甲镇党委')).toEqual({ sum: 11, parts: { 甲村党支部: null, 乙村党支部: null } })
+})
+
+test('and opening the one that was hidden for the other’s sake does not show it', async () => {
+  expect((await seenBy(admin, '乙村党支部')).sum).toBeNull()
+  const townAdmin = await house.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  expect((await seenBy(townAdmin, '乙村党支部')).sum).toBeNull()
+})
+
+test('in the own branch everybody knows who is away', async () => {
+  for (const branch of ['甲村党支部', '乙村党支部'] as const) {
+    expect((await seenBy(await house.signIn('BRANCH_SECRETARY', branch), branch)).sum).toBe(away[branch])
+  }
+})
+
+test('whoever has looked before: each reader is shown what is theirs', async () => {
+  const secretary = await house.signIn('BRANCH_SECRETARY', '乙村党支部')
+  await house.catchUp()
+  const trailOf = async (person: Person) =>
+    (await person.call(getOverview, { params: { organisationId: house.node('乙村党支部').id } })).trail.map(({ name }) => name)
+  for (const time of ['first', 'again']) {
+    expect((await seenBy(admin, '乙村党支部')).sum).toBeNull()
+    expect((await seenBy(secretary, '乙村党支部')).sum, time).toBe(9)
+    expect(await trailOf(admin)).toEqual(['省委', '甲县委', '甲镇党委'])
+    expect(await trailOf(secretary)).toEqual([])
+  }
+})
+
+// Was: nothing said that a file had changed, and the province read 0 until the nightly repair.
+test('whoever is registered out is counted at once, and whoever has come back no more', async () => {
+  const secretary = await house.signIn('BRANCH_SECRETARY', '丙村党支部')
+  const [memberId = ''] = await house.addMembers('丙村党支部', 1)
+  await house.catchUp()
+  const params = { organisationId: house.node('丙村党支部').id, registrationId: randomUUID() }
+  await secretary.call(putRegistration, { params, body: departure(memberId) })
+  await house.catchUp()
+  expect(await seenBy(admin, '省委')).toMatchObject({ sum: 20 })
+  await secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { action: 'RETURN', on: today } })
+  await house.catchUp()
+  expect(await seenBy(admin, '省委')).toMatchObject({ sum: 19 })
+})

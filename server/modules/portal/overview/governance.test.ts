@@ -1,0 +1,211 @@
+/** Given 楚雄市 with its party organisations, its offices and its residents' reports: the screen counts both trees by area, and 今天 what a post has to do with. */
+import { randomUUID } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { agencyId } from '#modules/directory/agencies'
+import { listCases, openMyCase } from '#contract/core/cases'
+import { listReports } from '#contract/public-services/dispatch'
+import { caseMeasureNames, reportMeasureNames, systems } from '#contract/portal/measures'
+import { countCases, getGovernance, getOverview } from '#contract/portal/overview'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { setClock, sql } from '#platform'
+import { procedures } from '#procedures/definitions'
+import { aboutPerson } from '#procedures/reports'
+import { addDays, addMonths, dayOf } from '#rules'
+import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
+import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { city, community, report, township } from '../../../test/reporting.ts'
+import { findDrift } from './index.ts'
+
+const [province, prefecture, otherTownship, thirdTownship] = ['530000000000', '532300000000', '532301101000', '532301103000']
+let place: OpenTestHouse
+let desks: Record<'governor' | 'mayor' | 'centre' | 'urban' | 'emergency' | 'town' | 'department' | 'committee' | 'secretary', Desk>
+/** Early in a month, so that the hours that pass stay in it. */
+const begins = Date.parse(`${addMonths(`${dayOf(new Date()).slice(0, 7)}-01`, 1).slice(0, 7)}-12T10:00+08:00`)
+
+async function assigned(more: Parameters<typeof report>[1], category = 'E0102'): Promise<string> {
+  const { id } = await report(place.stranger, more)
+  await desks.centre.take(id, 'dispatch', { category, ownership: 'PUBLIC', to: 'URBAN' })
+  return id
+}
+
+beforeAll(async () => {
+  setClock(new Date(begins))
+  place = await openTestHouse([
+    { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
+    { name: '州委', kind: 'LOCAL_COMMITTEE', above: '省委', county: '532300' },
+    { name: '市委', kind: 'LOCAL_COMMITTEE', above: '州委', county: '532301' },
+    { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '市委', county: '532301', areaCode: township },
+    { name: '社区党支部', kind: 'BRANCH', above: '镇党委', county: '532301', areaCode: community },
+    { name: '公路局党委', kind: 'GRASSROOTS_COMMITTEE', above: '省委', county: '530000' },
+  ])
+  await fillOffices(place)
+  const party = async (role: Parameters<OpenTestHouse['signIn']>[0], name: string) =>
+    deskOf(await place.signIn(role, name), place.node(name).id)
+  desks = {
+    governor: await deskAt(place, '王省长', province, undefined, 'AGENCY_HEAD'),
+    mayor: await deskAt(place, '张市长', city, undefined, 'AGENCY_HEAD'),
+    centre: await deskAt(place, '起晓燕', city, 'ANY'),
+    urban: await deskAt(place, '罗有才', city, 'URBAN'),
+    emergency: await deskAt(place, '杨晓东', city, 'EMERGENCY'),
+    town: await deskAt(place, '李建明', township),
+    department: await party('ORG_DEPARTMENT', '省委'),
+    committee: await party('COMMITTEE_ADMIN', '镇党委'),
+    secretary: await party('BRANCH_SECRETARY', '社区党支部'),
+  }
+  const { town, urban, secretary } = desks
+  for (const level of ['ROUTINE', 'III']) await town.open('event', { what: '塌方', where: '路上', kind: 'NATURAL', source: 'CALL', level })
+  await town.open('handover', { happened: '无事' })
+  const [memberId = ''] = await place.addMembers('社区党支部', 1)
+  const member = await place.signIn('MEMBER', '社区党支部', { memberId })
+  const today = dayOf(new Date())
+  const ask = (procedure: string, answers: Record<string, unknown>) =>
+    member.call(openMyCase, { params: { caseId: randomUUID() }, body: { procedure, version: 1, answers } })
+  await secretary.take((await ask('room-loan', { purpose: '写春联', usedOn: today })).id, 'lend')
+  await ask('room-loan', { purpose: '排节目', usedOn: today })
+  await ask('volunteer-hours', {
+    community: await chosen(place, secretary.organisationId),
+    what: '扫雪',
+    day: addDays(today, -1),
+    hours: 2,
+  })
+
+  await urban.take(await assigned({ address: '桥头' }), 'fix', { note: '清走了' })
+  await assigned({ address: '桥头' })
+  await assigned({}, 'C0101')
+  for (const [areaCode, many] of [
+    [community, 4],
+    [otherTownship, 5],
+    [thirdTownship, 2],
+  ] as const)
+    for (let n = 0; n < many; n += 1) await report(place.stranger, { areaCode })
+  await report(place.stranger, { category: aboutPerson, what: '有人收礼' })
+  await place.catchUp()
+})
+afterAll(() => place.close())
+
+const board = ({ person, organisationId: own }: Desk, organisationId = own) => person.call(getGovernance, { params: { organisationId } })
+const today = ({ person, organisationId }: Desk) => person.call(countCases, { params: { organisationId } })
+const counted = (lines: Awaited<ReturnType<typeof board>>['systems']) =>
+  Object.fromEntries(lines.flatMap(({ code, figures }) => (figures.opened > 0 ? [[code, figures]] : [])))
+const drift = () => place.inside((ctx) => findDrift(ctx))
+
+const command = { open: 3, late: 0, opened: 3, closed: 0 }
+const branch = { open: 1, late: 0, opened: 2, closed: 1 }
+
+test('an area has the cases of both trees, whoever looks; neither a complaint nor what is voluntary is among them', async () => {
+  const { governor, mayor, department } = desks
+  for (const seen of [await board(governor), await board(mayor), await board(department), await board(department, place.node('市委').id)]) {
+    expect(counted(seen.systems)).toEqual({ command, branch })
+    expect(seen.reports).toEqual({ received: 14, open: 14, late: 0, repeated: 1 })
+  }
+  expect([(await board(mayor)).own, (await board(department)).own]).toEqual([{ command }, { branch }])
+  expect((await mayor.person.refusal(getOverview, { params: { organisationId: mayor.organisationId } })).status).toBe(403)
+})
+
+test('level by level down, in the order of the areas; a committee that leads no area has its own cases only', async () => {
+  const { governor, department } = desks
+  const codes = (await board(governor)).below.map(({ area }) => area?.code ?? '')
+  expect([codes.length, codes]).toEqual([16, codes.toSorted()])
+  for (const [above, code] of [
+    [province, prefecture],
+    [prefecture, city],
+    [city, township],
+  ] as const) {
+    const { below } = await board(governor, agencyId(above))
+    expect(below.find(({ area }) => area?.code === code)?.systems).toEqual({ command, branch })
+  }
+  const { trail, systems: lines } = await board(desks.mayor, agencyId(community))
+  expect([trail.map(({ name }) => name), counted(lines)]).toEqual([['楚雄市人民政府', '东瓜镇便民服务中心'], { branch }])
+  expect(
+    (await board(department)).below.map(({ shortName, area, systems: its, reports }) => [shortName, area?.code, its, reports?.open]),
+  ).toEqual([
+    ['公路局党委', undefined, {}, undefined],
+    ['州委', prefecture, { command, branch }, 14],
+  ])
+})
+
+test('few reports of a township are not shown, nor what would give them away, from whichever side one comes', async () => {
+  const { mayor, committee } = desks
+  const { below } = await board(mayor)
+  const figures = (code: string) => below.find(({ area }) => area?.code === code)?.reports
+  // 14 in all, less 7 and 5, would say that the others have 2.
+  expect([township, otherTownship, thirdTownship].map((code) => figures(code)?.received)).toEqual([7, null, null])
+  expect(figures(township)).toEqual({ received: 7, open: 7, late: 0, repeated: null })
+  for (const code of [township, otherTownship]) expect((await board(mayor, agencyId(code))).reports).toEqual(figures(code))
+  expect((await board(committee)).reports).toEqual(figures(township))
+  expect((await board(mayor, agencyId(otherTownship))).below.filter(({ reports }) => reports?.received !== null)).toEqual([])
+})
+
+test('a report whose place is corrected is counted there; until its event is read that is no drift', async () => {
+  const { id } = await report(place.stranger, { areaCode: thirdTownship })
+  await place.catchUp()
+  await desks.centre.take(id, 'relocate', { station: await chosen(place, agencyId(community)) })
+  expect(await drift()).toEqual([])
+  await place.catchUp()
+  expect(await drift()).toEqual([])
+  expect((await board(desks.committee)).reports?.received).toBe(8)
+})
+
+test('what had minutes or hours counts as late within the minute', async () => {
+  setClock(new Date(begins + 13 * 3_600_000))
+  await doWhole(place.house, 'cases.keepMinutes')
+  await place.catchUp()
+  const { reports, own } = await board(desks.mayor)
+  expect(reports?.late).toBeGreaterThan(0)
+  expect(own['command']?.late).toBeGreaterThan(0)
+})
+
+test.each([
+  ['mayor', ['command'], 15],
+  ['centre', [], 15],
+  ['urban', [], 3],
+  ['emergency', ['command'], undefined],
+  ['town', ['command'], undefined],
+  ['committee', ['branch'], 3],
+  ['secretary', ['branch'], 3],
+] as const)('on 今天 of the %s stands what it has to do with, and each figure opens what it counted', async (who, lines, received) => {
+  const { person, organisationId } = desks[who]
+  const params = { organisationId }
+  const said = await today(desks[who])
+  expect([said.systems.map(({ code }) => code), said.reports?.figures.received]).toEqual([lines, received])
+  for (const { code: system, figures } of said.systems)
+    for (const view of caseMeasureNames)
+      expect([view, (await person.call(listCases, { params, query: { view, system } })).items.length]).toEqual([view, figures[view]])
+  for (const view of said.reports?.opens === true ? reportMeasureNames : [])
+    expect([view, (await person.call(listReports, { params, query: { view } })).items.length]).toEqual([view, said.reports?.figures[view]])
+})
+
+test('a department has the cases it had a hand in; above the counties reports are only counted', async () => {
+  expect((await today(desks.emergency)).systems[0]?.figures.opened).toBe(1)
+  const idle = await today(await deskAt(place, '钱晓敏', city, 'LABOUR'))
+  expect(idle.systems, 'its own line stands there before it has a case').toMatchObject([{ code: 'talent', figures: { open: 0 } }])
+  for (const desk of [desks.governor, desks.department])
+    expect((await today(desk)).reports).toMatchObject({ figures: { open: 15 }, opens: false })
+})
+
+test('a head sees that an office below has a case of its own, and nothing of what it says', async () => {
+  const { person, organisationId } = desks.mayor
+  const { items } = await person.call(listCases, { params: { organisationId }, query: { view: 'open', procedure: 'handover' } })
+  expect(items.map(({ name, said }) => [name, said])).toEqual([['', {}]])
+})
+
+test('an installation that was counted the old way has the new counters after its upgrade', async () => {
+  const before = await board(desks.governor)
+  const upgrade = await readFile(new URL('migrations/006_by_procedure.sql', import.meta.url), 'utf8')
+  await place.inside(async (ctx) => {
+    await ctx.query(sql`delete from overview.rollup where measure ~ '^(cases|reports)[.]'`)
+    await ctx.query(sql`
+      update overview.own set numbers = numbers - array(select key from jsonb_object_keys(numbers) key where key ~ '^(cases|reports)[.]')`)
+    await ctx.query(sql.raw(upgrade))
+  })
+  expect(await drift(), 'the check after every test file sees them').not.toEqual([])
+  await doAdded(place.house, 'overview.countAgain')
+  expect({ ...(await board(desks.governor)), asOf: null }).toEqual({ ...before, asOf: null })
+  expect(await place.inside((ctx) => ctx.query(sql`select from overview.drift`))).toEqual([])
+})
+
+test('a system names procedures that exist, each once', () => {
+  const kinds = systems.flatMap((system) => system.kinds)
+  expect(kinds.filter((code, n) => !procedures.some((kind) => kind.code === code) || kinds.indexOf(code) !== n)).toEqual([])
+})

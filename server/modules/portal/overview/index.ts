@@ -1,0 +1,20 @@
+/** The overview: rollups that every screen reads instead of counting, and what just happened. */
+import type { Module } from '#platform'
+import { jobs } from './reconcile.ts'
+import { rollups } from './projection.ts'
+import { routes } from './routes.ts'
+import { seed } from './demo/seed.ts'
+import { tables } from './tables.ts'
+
+export { countsOf } from './counts.ts'
+export { type Drift, findDrift } from './reconcile.ts'
+export { countAll } from './records.ts'
+
+export const overview: Module = {
+  name: 'overview',
+  tables,
+  handlers: routes,
+  projections: [rollups],
+  jobs,
+  seed,
+}

@@ -1,0 +1,199 @@
+/** A number opens what it counted: whatever the overview says, the list of its measure has as many records, page by page. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { dutyStates, listDuties, summariseDuties } from '#contract/party-life/duties'
+import { type Asked, caseMeasureNames, type MeasureName, measureNames, measures } from '#contract/portal/measures'
+import { listCases, openMyCase, takeStep } from '#contract/core/cases'
+import { countCases, getOverview } from '#contract/portal/overview'
+import { findDrift } from './index.ts'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { agencies, agencyId } from '#modules/directory/agencies'
+import { areas } from '#modules/directory/areas'
+import { sql } from '#platform'
+import { addMonths, checkCharacter, dayOf } from '#rules'
+import { beginThemeDay, earlierToday, hereSince, holdThemeDay } from '../../../test/gathering.ts'
+import { registerMembers } from '../../../test/membership.ts'
+import { doWhole } from '../../../test/passTime.ts'
+
+let house: OpenTestHouse
+const today = dayOf(new Date())
+const month = today.slice(0, 7)
+/** Long enough ago that what was not done is missed. */
+const past = addMonths(`${month}-01`, -2).slice(0, 7)
+const daysSince = (day: string) => (Date.parse(today) - Date.parse(day)) / 86_400_000
+const levels = ['省委', '甲县委', '甲镇党委', '甲村党支部'] as const
+const viewers = new Map<string, Person>()
+/** A county and one of its townships. */
+const places = ['532530000000', '532530102000'] as const
+const heads = new Map<string, Person>()
+
+/** Something that a member asks of their branch; so many are lent the room. */
+async function askBranch(branch: string, asked: number, lent: number): Promise<void> {
+  const [memberId = ''] = await house.addMembers(branch, 1)
+  const [member, recorder] = [await house.signIn('MEMBER', branch, { memberId }), await house.signIn('RECORDER', branch)]
+  for (let n = 0; n < asked; n += 1) {
+    const caseId = randomUUID()
+    await member.call(openMyCase, {
+      params: { caseId },
+      body: { procedure: 'room-loan', version: 1, answers: { purpose: '写春联', usedOn: today } },
+    })
+    const params = { organisationId: house.node(branch).id, caseId, entryId: randomUUID() }
+    if (n < lent) await recorder.call(takeStep, { params, body: { step: 'lend', seen: 1 } })
+  }
+}
+
+/** Somebody who is old enough has a card at once; somebody who is not waits for the counter. */
+async function askOffices(): Promise<void> {
+  await house.inside(async (ctx) => {
+    await areas.seed?.(ctx, house.house.services)
+    await agencies.seed?.(ctx, house.house.services)
+  })
+  for (const place of places) {
+    const node = await house.inside((ctx) => house.house.services.hierarchy.find(ctx, agencyId(place)))
+    if (node !== undefined) heads.set(place, await house.signIn('AGENCY_HEAD', node))
+  }
+  const resident = await house.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  for (const [areaCode, born] of ['532530102000', '532530102201', '532530103000'].flatMap(
+    (place) =>
+      [
+        [place, 1940],
+        [place, 2000],
+        [place, 2001],
+      ] as const,
+  )) {
+    const digits = `530000${born}0102${String(Math.floor(Math.random() * 1000)).padStart(3, '0')}`
+    const person = { name: '罗阿妹', identityNumber: `${digits}${checkCharacter(digits)}`, phone: '19800000001' }
+    const body = { procedure: 'senior-card', version: 1, areaCode, answers: { person } }
+    await resident.call(openMyCase, { params: { caseId: randomUUID() }, body })
+  }
+}
+
+/** Some were opened and closed long ago, and of some the promised day has passed. */
+async function letCasesAge(): Promise<void> {
+  await house.inside((ctx) =>
+    ctx.query(sql`
+      with ranked as (select id, row_number() over (partition by received_by, closed_on is null order by id) as n from cases.case)
+      update cases.case k set opened_on = ${`${past}-15`}, closed_on = case when k.closed_on is not null then ${`${past}-20`}::date end,
+        due_on = case when k.closed_on is null then ${today}::date - 1 end
+      from ranked r where r.id = k.id and r.n = 1`),
+  )
+  await doWhole(house.house, 'cases.keepTime')
+}
+
+beforeAll(async () => {
+  house = await openTestHouse()
+  for (const name of ['甲村党支部', '乙村党支部', '丙村党支部'] as const) {
+    const branch = house.node(name)
+    const [recorder, secretary] = [await house.signIn('RECORDER', branch), await house.signIn('BRANCH_SECRETARY', branch)]
+    await hereSince(house, branch, `${past}-01`)
+    await registerMembers(secretary, branch, 5)
+    await registerMembers(secretary, branch, 6, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
+    await registerMembers(secretary, branch, 1, { stage: 'PROBATIONARY', fullMemberOn: null })
+    await registerMembers(secretary, branch, 2, { stage: 'APPLICANT', membership: 'NONE', joinedOn: null, fullMemberOn: null })
+    // One still owes this month's: nothing else ends in every month.
+    if (name !== '丙村党支部') await holdThemeDay(recorder, secretary, branch, 1)
+    if (name !== '乙村党支部') await holdThemeDay(recorder, secretary, branch, 1, earlierToday(daysSince(`${past}-15`)))
+    // Nobody came: on record, and valid as nothing.
+    await holdThemeDay(recorder, secretary, branch, 12)
+    await beginThemeDay(recorder, branch)
+  }
+  await askBranch('甲村党支部', 4, 2)
+  await askBranch('丙村党支部', 2, 1)
+  await askOffices()
+  await letCasesAge()
+  // Held in another month than it was planned for.
+  await house.inside((ctx) =>
+    ctx.query(sql`
+      update meetings.gathering set planned_start = planned_start - interval '40 days'
+      where organisation_id = ${house.node('甲村党支部').id} and held_on = ${today} and state = 'CONFIRMED'`),
+  )
+  for (const name of levels) viewers.set(name, await house.signIn(name === '甲村党支部' ? 'BRANCH_SECRETARY' : 'ORG_DEPARTMENT', name))
+  await house.catchUp()
+  await house.catchUp()
+})
+afterAll(() => house.close())
+
+/** What the list of a measure adds up to, a few records a page. */
+async function opened(person: Person, name: MeasureName, asked: Asked): Promise<number> {
+  const { operation, params, query, adds } = measures[name].lists(asked)
+  let sum = 0
+  for (let cursor: string | null | undefined; cursor !== null;) {
+    const asking = { ...query, limit: 7, ...(cursor !== undefined && { cursor }) }
+    const page = (await person.call(operation, { params, query: asking as never })) as {
+      items: Record<string, number>[]
+      next: string | null
+    }
+    sum += page.items.reduce((total, row) => total + (adds === undefined ? 1 : (row[adds] ?? Number.NaN)), 0)
+    cursor = page.next
+  }
+  return sum
+}
+
+describe.each(levels)('at %s', (name) => {
+  test.each([month, past])('every number of %s opens as many records as it said', async (asked) => {
+    const person = viewers.get(name)
+    if (person === undefined) throw new Error('nobody looks')
+    const organisationId = house.node(name).id
+    const overview = await person.call(getOverview, { params: { organisationId }, query: { month: asked } })
+    const said = Object.fromEntries(measureNames.map((measure) => [measure, overview.measures[measure]]))
+    const found = Object.fromEntries(
+      await Promise.all(
+        measureNames.map(
+          async (measure) => [measure, await opened(person, measure, { organisationId, month: asked, day: today })] as const,
+        ),
+      ),
+    )
+    expect(found).toEqual(said)
+    // The share of duties that are met opens those it is a share of.
+    const query = { endsIn: asked, state: 'ASKED', reach: 'below', limit: 200 } as const
+    const all = await person.call(listDuties, { params: { organisationId }, query })
+    const { dutiesMet, dutiesDue, dutiesMissed } = overview.measures
+    expect([all.items.length, all.next]).toEqual([dutiesMet + dutiesDue + dutiesMissed, null])
+  })
+})
+
+test.each([...places, ...levels])('every number of cases at %s opens as many as it said, those below among them', async (place) => {
+  const person = heads.get(place) ?? viewers.get(place)
+  if (person === undefined) throw new Error('nobody looks')
+  const params = { organisationId: heads.has(place) ? agencyId(place) : house.node(place).id }
+  const { systems } = await person.call(countCases, { params })
+  expect(systems.map(({ code }) => code)).toEqual([heads.has(place) ? 'services' : 'branch'])
+  for (const { code: system, figures } of systems)
+    for (const view of caseMeasureNames) {
+      const { items } = await person.call(listCases, { params, query: { view, system } })
+      expect([view, items.length]).toEqual([view, figures[view]])
+    }
+  expect(Math.min(...Object.values(systems[0]?.figures ?? {})), 'each was counted').toBeGreaterThan(0)
+})
+
+test('and the numbers of cases are what the records say, for offices too', async () => {
+  expect(await house.inside((ctx) => findDrift(ctx))).toEqual([])
+})
+
+test('every number of the duties page opens as many duties', async () => {
+  const person = viewers.get('甲镇党委')
+  const params = { organisationId: house.node('甲镇党委').id }
+  const items = (await person?.call(summariseDuties, { params }))?.items ?? []
+  const said = items.flatMap(({ ruleId, period, counts }) => dutyStates.map((state) => ({ ruleId, period, state, count: counts[state] })))
+  const found = await Promise.all(
+    said.map(async ({ count: _said, ...query }) => {
+      const page = await person?.call(listDuties, { params, query: { ...query, reach: 'below' } })
+      return { ...query, count: page?.items.length }
+    }),
+  )
+  expect(found.length).toBeGreaterThan(0)
+  expect(found).toEqual(said)
+})
+
+test('and each measure was counted somewhere, or the test would say nothing of it', async () => {
+  const person = viewers.get('省委')
+  const seen = await Promise.all(
+    [month, past].map(async (asked) =>
+      person?.call(getOverview, { params: { organisationId: house.node('省委').id }, query: { month: asked } }),
+    ),
+  )
+  const never = measureNames.filter(
+    (measure) => !measure.startsWith('held.') && seen.every((overview) => overview?.measures[measure] === 0),
+  )
+  expect(never).toEqual([])
+})

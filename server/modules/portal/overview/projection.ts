@@ -1,0 +1,108 @@
+/** From events to what they touch: an event says whose numbers to look at again; only sign-ins, which come by the thousand, are added up. */
+import { aboutGatherings, signedIn } from '#modules/party-life/meetings'
+import { type Context, type Event, type Projection } from '#platform'
+import { addDays, addMonths, dayOf } from '#rules'
+import { recordHappenings, respread } from './activityFeed.ts'
+import { isOfCase, placesOfCases } from './places.ts'
+import { firstDayKept, rollupsName } from './records.ts'
+import { type Added, fill, followRekeyed, forgetRemoved, replaceBelow, settle, type Touched } from './rollups.ts'
+
+const id = (value: unknown): string[] => (typeof value === 'string' ? [value] : [])
+
+/** Organisations of the event besides the one it happened at; they are of the same county, but for the branch that a member has left. */
+const alsoAbout = ({ data }: Event) => [...id(data.from), ...id(data.into), ...id(data.newId)]
+
+/** Changes of the tree that put organisations under other superiors. */
+const places = new Set(['organisations.organisation.created', 'organisations.organisation.moved'])
+
+/** Steps of a gathering that has not begun: it is counted nowhere yet. */
+const countsNothing = new Set(['planned', 'postponed', 'cancelled', 'notified'].map((step) => `meetings.gathering.${step}`))
+
+/** Steps that leave a gathering on its day; any other may have moved it. */
+const keepsItsDay = new Set(['rollCalled', 'signed', 'confirmed', 'amended', 'archived'].map((step) => `meetings.gathering.${step}`))
+
+function monthsSince(ctx: Context, day: string): string[] {
+  const months: string[] = []
+  for (let month = `${day.slice(0, 7)}-01`; month <= dayOf(ctx.now); month = addMonths(month, 1)) months.push(month.slice(0, 7))
+  return months
+}
+
+async function touchedBy(ctx: Context, events: readonly Event[]): Promise<Touched[]> {
+  const meetings = events.filter(({ type }) => type.startsWith('meetings.gathering.') && !countsNothing.has(type))
+  const gatherings = await aboutGatherings(
+    ctx,
+    meetings.map(({ county, subjectId }) => ({ county, gatheringId: subjectId })),
+  )
+  const first = firstDayKept(ctx)
+  const days: string[] = []
+  for (let day = first; day <= dayOf(ctx.now); day = addDays(day, 1)) days.push(day)
+  const found = new Map<string, Touched>()
+  const touch = (county: string, organisationId: string, ...periods: string[]) => {
+    for (const period of periods) found.set(`${organisationId} ${period}`, { county, organisationId, period })
+  }
+  // A case that goes on after its end may end in another month. Its own month is named too, in case the clock was set back.
+  for (const { county, organisationId, since } of await placesOfCases(ctx, events))
+    touch(county, organisationId, 'now', since.slice(0, 7), ...monthsSince(ctx, since))
+  for (const event of events) {
+    const { type, county, nodeId, subjectId } = event
+    if (type === signedIn || countsNothing.has(type) || isOfCase(event)) continue
+    if (type.startsWith('meetings.')) {
+      const heldOn = gatherings.get(subjectId)?.heldOn
+      const periods = keepsItsDay.has(type) ? days.filter((day) => day === heldOn) : [...days, ...monthsSince(ctx, first)]
+      touch(county, nodeId, ...periods, ...(typeof heldOn === 'string' ? [heldOn.slice(0, 7)] : []))
+    } else if (type.startsWith('duties.'))
+      touch(
+        county,
+        nodeId,
+        ...(event.data.months as string[]),
+        ...((event.data.days as string[] | undefined) ?? []).filter((day) => day >= first),
+      )
+    else {
+      // A member may have come from another county.
+      const [left = county] = id(event.data.fromCounty)
+      for (const about of [nodeId, ...alsoAbout(event)]) touch(about === event.data.from ? left : county, about, 'now')
+    }
+  }
+  return [...found.values()]
+}
+
+/** Sign-ins by organisation and the day they count on, if that day is still kept. */
+function signInsIn(ctx: Context, events: readonly Event[]): Added[] {
+  const first = firstDayKept(ctx)
+  const found = new Map<string, Added>()
+  for (const { type, county, nodeId, data } of events) {
+    if (type !== signedIn || typeof data.heldOn !== 'string' || data.heldOn < first) continue
+    const key = `${nodeId} ${data.heldOn}`
+    const { signIns } = found.get(key) ?? { signIns: 0 }
+    found.set(key, { county, organisationId: nodeId, period: data.heldOn, signIns: signIns + 1 })
+  }
+  return [...found.values()]
+}
+
+export const rollups: Projection = {
+  name: rollupsName,
+  listens: [
+    'meetings.gathering.',
+    signedIn,
+    'members.member.',
+    'organisations.organisation.',
+    'duties.organisation.recomputed',
+    'cases.',
+    'ratings.',
+  ],
+  async apply(ctx, events) {
+    await followRekeyed(
+      ctx,
+      events.flatMap(({ nodeId, path, data }) => id(data.oldCounty).map((oldCounty) => ({ id: nodeId, path, oldCounty }))),
+    )
+    await forgetRemoved(
+      ctx,
+      events.flatMap(({ type, nodeId }) => (type === 'organisations.organisation.removed' ? [nodeId] : [])),
+    )
+    for (const event of events) if (places.has(event.type)) await respread(ctx, await replaceBelow(ctx, event.nodeId))
+    await settle(ctx, await touchedBy(ctx, events), signInsIn(ctx, events))
+    await recordHappenings(ctx, events)
+  },
+  reset: fill,
+  refills: true,
+}

@@ -1,0 +1,94 @@
+/** The overview of one organisation: itself, those directly below, twelve months, today. */
+import type { z } from 'zod'
+import type { Measures, Overview } from '#contract/portal/overview'
+import { type MeasureName, measureNames } from '#contract/portal/measures'
+import { getOrganisation, type Kind, superiorsOf, trailOf } from '#modules/directory/organisations'
+import type { Context, Node } from '#platform'
+import { addDays, addMonths, dayOf } from '#rules'
+import { listInMonth } from './children.ts'
+import { countsOf, together } from './counts.ts'
+import { hiddenFloating } from './floating.ts'
+import type { Numbers } from './records.ts'
+
+const monthsShown = 12
+const branchKinds: readonly Kind[] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
+
+/** Every measure, 0 where nothing is counted. */
+const measuresOf = (numbers: Numbers, hidesFloating: boolean): z.output<typeof Measures> => ({
+  ...(Object.fromEntries(measureNames.map((name) => [name, numbers[name] ?? 0])) as Record<MeasureName, number>),
+  ...(hidesFloating && { floating: null }),
+})
+
+/** The days of last month up to the same day as today, or to its end: 1 to 28 February on 30 March. */
+function daysBefore(today: string): string[] {
+  const month = addMonths(`${today.slice(0, 7)}-01`, -1).slice(0, 7)
+  const last = addDays(`${today.slice(0, 7)}-01`, -1)
+  return Array.from({ length: Number(today.slice(8)) }, (_, n) => `${month}-${String(n + 1).padStart(2, '0')}`).filter((day) => day <= last)
+}
+
+/** Where the figures of this month stood a month ago. */
+function sameDay(counts: ReadonlyMap<string, Numbers>, id: string, today: string): z.output<typeof Overview>['sameDay'] {
+  const days = daysBefore(today)
+  const sum = (name: MeasureName) => days.reduce((all, day) => all + (counts.get(`${id} ${day}`)?.[`day.${name}`] ?? 0), 0)
+  const month = counts.get(`${id} ${days[0]?.slice(0, 7)}`) ?? {}
+  const duties = (month['dutiesMet'] ?? 0) + (month['dutiesDue'] ?? 0) + (month['dutiesMissed'] ?? 0)
+  return {
+    day: days.at(-1) ?? today,
+    gatherings: sum('gatherings'),
+    expected: sum('expected'),
+    present: sum('present'),
+    dutiesMet: sum('dutiesMet'),
+    duties,
+  }
+}
+
+/** Everything but how fresh it is, which is asked each time (`cache.ts`). */
+export type Counted = Omit<z.output<typeof Overview>, 'asOf'>
+
+/** @param chosen the month, `2026-03` @throws DomainError NOT_FOUND */
+export async function count(ctx: Context, node: Node, chosen: string): Promise<Counted> {
+  const today = dayOf(ctx.now)
+  const months = Array.from({ length: monthsShown }, (_, n) => addMonths(`${chosen}-01`, n - monthsShown + 1).slice(0, 7))
+  const [organisation, superiors, children, own] = await Promise.all([
+    getOrganisation(ctx, node.id),
+    superiorsOf(ctx, [node.path]),
+    listInMonth(ctx, node.id, chosen),
+    countsOf(ctx, [node], ['now', today, ...months, ...(chosen === today.slice(0, 7) ? daysBefore(today) : [])]),
+  ])
+  const line = trailOf(node.path, superiors)
+  const [below, hidden] = await Promise.all([countsOf(ctx, children, [today, 'now', chosen]), hiddenFloating(ctx, [...line, node])])
+  // In the branch itself everybody knows who is away.
+  const isOwn = ctx.post.node.id === node.id && branchKinds.includes(organisation.kind)
+  return {
+    organisationId: node.id,
+    name: organisation.name,
+    shortName: organisation.shortName,
+    kind: organisation.kind,
+    areaCode: organisation.areaCode,
+    month: chosen,
+    trail: line.filter((superior) => ctx.scope.contains(superior.path)).map(({ id, name }) => ({ id, name })),
+    measures: measuresOf(together(own, node.id, [today, 'now', chosen]), hidden.has(node.id) && !isOwn),
+    // What ended without having done anything is not worth a line.
+    children: children
+      .filter(({ id, ended }) => !ended || below.has(`${id} ${chosen}`))
+      .map((child) => ({
+        organisationId: child.id,
+        name: child.name,
+        shortName: child.shortName,
+        kind: child.kind,
+        areaCode: child.areaCode,
+        children: child.children,
+        ended: child.ended,
+        // What stands elsewhere by now has its months here, but its members there.
+        measures: measuresOf(
+          together(below, child.id, child.stays ? [today, 'now', chosen] : [chosen]),
+          !child.stays || hidden.has(child.id),
+        ),
+      })),
+    series: months.map((each) => {
+      const { gatherings, present, dutiesMet, dutiesMissed } = measuresOf(own.get(`${node.id} ${each}`) ?? {}, false)
+      return { month: each, gatherings, present, dutiesMet, dutiesMissed }
+    }),
+    sameDay: chosen === today.slice(0, 7) ? sameDay(own, node.id, today) : null,
+  }
+}

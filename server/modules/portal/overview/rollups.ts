@@ -1,0 +1,242 @@
+/**
+ * Keeping the rollups. Two facts are kept per organisation: its own numbers (`overview.own`) and under whom it counts (`overview.place`), from
+ * one month to another. Everything else follows from one invariant: a rollup is the sum of `own` over all others whose place in that period
+ * names the organisation. What an organisation shows is its own and what lies below (`counts.ts`).
+ *
+ * Numbers are not added up from events. An event only says whose numbers to look at again; they are computed from the records, and the
+ * difference to what was kept is added to the superiors. So an event read twice changes nothing, and one that came early heals what was wrong.
+ * The one exception are sign-ins: counting a branch's day again for each of a morning's hundred thousand would cost more than the sign-ins.
+ * They are added up, and a count from the records leaves out those whose events are still to come (`records.ts`), so none counts twice.
+ *
+ * Only one writer at a time: the projection's cursor is locked for the whole step, and the reconciliation takes the same lock.
+ */
+import { everBelow, superiorPaths } from '#modules/directory/organisations'
+import { type Context, type RawBuilder, sql } from '#platform'
+import { placesOf } from './places.ts'
+import { type Numbers, recorded, type Span } from './records.ts'
+
+/** Numbers of one organisation over one period, to be looked at again. */
+export interface Touched {
+  county: string
+  organisationId: string
+  /** `now`, `2026-03` or `2026-03-31`. */
+  period: string
+}
+
+/** Sign-ins of one organisation on one day that were just read. */
+export type Added = Touched & { signIns: number }
+
+const spanOf = (period: string): Span => (period === 'now' ? 'now' : period.length === 7 ? 'month' : 'day')
+
+/**
+ * SQL: does this place `p` hold in the period? A day goes with its month, and `now` sorts after every month: it goes with the last place.
+ */
+const holds = (period: RawBuilder<unknown>) => sql`${period} >= p.since and (p.until is null or ${period} < p.until)`
+
+/** SQL: the superiors of a place `p`: all it names but the organisation itself, which stands last. */
+const superiors = sql`cross join unnest(trim_array(p.adds_to, 1), trim_array(p.adds_to_counties, 1)) as a(id, county)`
+
+/** SQL: what organisations have themselves, one row for each measure, as `overview.rollup` keeps it. */
+export const own = sql`(
+  select o.county, o.organisation_id, o.period, m.key as measure, m.value::int as value from overview.own o cross join lateral jsonb_each(o.numbers) m)`
+
+/** SQL: rows `(county, organisation_id, period, measure, value)` added to what the rollups say. */
+const addToRollup = (rows: RawBuilder<unknown>) => sql`
+  insert into overview.rollup as r (county, organisation_id, period, measure, value) ${rows}
+  on conflict (county, organisation_id, period, measure) do update set value = r.value + excluded.value`
+
+/**
+ * Looks at these numbers again and brings organisation and superiors up to what is on record. Organisations that are new to the rollups
+ * are given their place first.
+ * @param added to be added where the numbers are not looked at again anyway
+ * @returns those whose numbers had changed
+ */
+export async function settle(ctx: Context, touched: readonly Touched[], added: readonly Added[] = []): Promise<Touched[]> {
+  if (touched.length === 0 && added.length === 0) return []
+  const counted = new Set(touched.map(({ organisationId, period }) => `${organisationId} ${period}`))
+  await add(
+    ctx,
+    added.filter(({ organisationId, period }) => !counted.has(`${organisationId} ${period}`)),
+  )
+  if (touched.length === 0) return []
+  await placeNewcomers(ctx, touched)
+  const spans = [...new Set(touched.map(({ period }) => spanOf(period)))]
+  const [firstMonth] = touched.flatMap(({ period }) => (spanOf(period) === 'month' ? [period] : [])).toSorted()
+  const pairs = sql`select distinct * from unnest(${touched.map((t) => t.county)}::text[], ${touched.map((t) => t.organisationId)}::uuid[],
+    ${touched.map((t) => t.period)}::text[]) as t(county, organisation_id, period)`
+  const among = sql`select distinct * from unnest(${touched.map((t) => t.county)}::text[], ${touched.map((t) => t.organisationId)}::uuid[]) as a(county, organisation_id)`
+  const changed = await ctx.query(sql<Touched & { fresh: Numbers; kept: Numbers }>`
+    select t.county, t.organisation_id, t.period, coalesce(n.numbers, '{}') as fresh, coalesce(o.numbers, '{}') as kept
+    from (${pairs}) t
+    left join (${recorded(ctx, spans, among, firstMonth)}) n using (county, organisation_id, period)
+    left join overview.own o using (county, organisation_id, period)
+    where coalesce(n.numbers, '{}') <> coalesce(o.numbers, '{}')`)
+  if (changed.length === 0) return []
+  await ctx.query(sql`
+    insert into overview.own (county, organisation_id, period, numbers)
+    select * from unnest(${changed.map((c) => c.county)}::text[], ${changed.map((c) => c.organisationId)}::uuid[], ${changed.map((c) => c.period)}::text[],
+      ${changed.map((c) => JSON.stringify(c.fresh))}::jsonb[])
+    on conflict (county, organisation_id, period) do update set numbers = excluded.numbers`)
+  const more = changed.flatMap(({ fresh, kept, ...of }) =>
+    Object.keys({ ...kept, ...fresh }).map((measure) => ({ ...of, measure, value: (fresh[measure] ?? 0) - (kept[measure] ?? 0) })),
+  )
+  await ctx.query(
+    addToRollup(sql`
+      select a.county, a.id, x.period, x.measure, sum(x.value)::int
+      from unnest(${more.map((m) => m.county)}::text[], ${more.map((m) => m.organisationId)}::uuid[], ${more.map((m) => m.period)}::text[],
+        ${more.map((m) => m.measure)}::text[], ${more.map((m) => m.value)}::int[]) as x(county, organisation_id, period, measure, value)
+      join overview.place p on p.county = x.county and p.organisation_id = x.organisation_id and ${holds(sql`x.period collate "C"`)}
+      ${superiors}
+      where x.value <> 0 group by 1, 2, 3, 4`),
+  )
+  return changed.map(({ county, organisationId, period }) => ({ county, organisationId, period }))
+}
+
+/** Adds sign-ins to the organisation and its superiors. One that has no place yet is given it afterwards, and brings them along. */
+async function add(ctx: Context, added: readonly Added[]): Promise<void> {
+  if (added.length === 0) return
+  const unplaced = await ctx.query(sql<{ id: string }>`
+    with x as materialized (
+      select t.*, p.adds_to, p.adds_to_counties
+      from unnest(${added.map((a) => a.county)}::text[], ${added.map((a) => a.organisationId)}::uuid[], ${added.map((a) => a.period)}::text[],
+        ${added.map((a) => a.signIns)}::int[]) as t(county, organisation_id, period, sign_ins)
+      left join overview.place p on p.county = t.county and p.organisation_id = t.organisation_id and ${holds(sql`t.period collate "C"`)}),
+    own as (
+      insert into overview.own as o (county, organisation_id, period, numbers)
+      select county, organisation_id, period, jsonb_build_object('signIns', sign_ins) from x
+      on conflict (county, organisation_id, period) do update
+        set numbers = o.numbers || jsonb_build_object('signIns', coalesce((o.numbers -> 'signIns')::int, 0) + (excluded.numbers -> 'signIns')::int)),
+    sums as (${addToRollup(sql`select a.county, a.id, p.period, 'signIns', sum(p.sign_ins)::int from x p ${superiors} group by 1, 2, 3`)})
+    select organisation_id as id from x where adds_to is null`)
+  await placeThose(
+    ctx,
+    unplaced.map((row) => row.id),
+  )
+}
+
+async function placeNewcomers(ctx: Context, touched: readonly Touched[]): Promise<void> {
+  const newcomers = await ctx.query(sql<{ id: string }>`
+    select distinct t.organisation_id as id from unnest(${touched.map((t) => t.county)}::text[], ${touched.map((t) => t.organisationId)}::uuid[]) as t(county, organisation_id)
+    where not exists (select from overview.place p where p.county = t.county and p.organisation_id = t.organisation_id)`)
+  await placeThose(
+    ctx,
+    newcomers.map((row) => row.id),
+  )
+}
+
+async function placeThose(ctx: Context, ids: readonly string[]): Promise<void> {
+  if (ids.length > 0) await replace(ctx, sql`select unnest(${ids}::uuid[])`)
+}
+
+/** Counts this organisation and whatever stands or ever stood below it under whom they are now on record. @returns ids of those that had stood elsewhere */
+export const replaceBelow = (ctx: Context, organisationId: string): Promise<string[]> => replace(ctx, everBelow(organisationId))
+
+/**
+ * Counts organisations under whom they are on record, month by month: what they add in a period is taken from those who were not above them in it
+ * and given to those who were. Periods in which nothing changed stay untouched. @param among a relation of ids
+ */
+export async function replace(ctx: Context, among: RawBuilder<unknown>): Promise<string[]> {
+  // Read once and carried along, so that another move committed meanwhile cannot come between taking and giving.
+  const { places, ids } = await ctx.get(sql<{ places: string | null; ids: string[] }>`
+    with right_is as materialized (${placesOf(among)}),
+    changed as (
+      select organisation_id from right_is r
+      full join (select * from overview.place where organisation_id in (${among})) p using (county, organisation_id, since)
+      where (r.until, r.adds_to, r.adds_to_counties) is distinct from (p.until, p.adds_to, p.adds_to_counties))
+    select jsonb_agg(to_jsonb(r))::text as places, array_agg(distinct organisation_id) as ids from right_is r
+    where organisation_id in (select organisation_id from changed)`)
+  if (places === null) return []
+  const fresh = sql`jsonb_populate_recordset(null::overview.place, ${places}::jsonb)`
+  const kept = sql`overview.place where organisation_id = any(${ids}::uuid[])`
+  await ctx.query(
+    addToRollup(sql`
+      select a.county, a.id, o.period, o.measure, sum(p.sign * o.value)::int
+      from (
+        select county, organisation_id, since, until, adds_to, adds_to_counties, 1 as sign from ${fresh}
+        union all select county, organisation_id, since, until, adds_to, adds_to_counties, -1 from ${kept}) p
+      join ${own} o on o.county = p.county and o.organisation_id = p.organisation_id and ${holds(sql`o.period`)}
+      ${superiors}
+      group by 1, 2, 3, 4 having sum(p.sign * o.value) <> 0`),
+  )
+  await ctx.query(sql`delete from ${kept}`)
+  await ctx.query(sql`
+    insert into overview.place (county, organisation_id, since, until, adds_to, adds_to_counties)
+    select county, organisation_id, since, until, adds_to, adds_to_counties from ${fresh}`)
+  return ids
+}
+
+/** Takes organisations that were deleted out of their superiors' sums, and deletes all that is kept about them. */
+export async function forgetRemoved(ctx: Context, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+  const removed = sql`(select unnest(${ids}::uuid[]))`
+  await ctx.query(
+    addToRollup(sql`
+      select a.county, a.id, o.period, o.measure, -sum(o.value)::int
+      from overview.place p join ${own} o on o.county = p.county and o.organisation_id = p.organisation_id and ${holds(sql`o.period`)}
+      ${superiors}
+      where p.organisation_id in ${removed} group by 1, 2, 3, 4`),
+  )
+  for (const table of ['overview.own', 'overview.rollup', 'overview.place'])
+    await ctx.query(sql`delete from ${sql.table(table)} where organisation_id in ${removed}`)
+}
+
+/** Moves the numbers of organisations whose storage key changed. Their own numbers are counted again when they are next settled. */
+export async function followRekeyed(ctx: Context, rekeyed: readonly { id: string; path: string; oldCounty: string }[]): Promise<void> {
+  if (rekeyed.length === 0) return
+  const paths = new Set(rekeyed.map(({ path }) => path))
+  for (const { id, path } of rekeyed) if (!superiorPaths(path).some((above) => paths.has(above))) await replaceBelow(ctx, id)
+  // A key that has a place again was corrected back in the meantime.
+  await ctx.query(sql`
+    delete from overview.own o using unnest(${rekeyed.map(({ oldCounty }) => oldCounty)}::text[], ${rekeyed.map(({ id }) => id)}::uuid[]) as k(county, id)
+    where (o.county, o.organisation_id) = (k.county, k.id)
+      and not exists (select from overview.place p where (p.county, p.organisation_id) = (k.county, k.id))`)
+}
+
+/**
+ * SQL: rows of `overview.rollup` as they should be, by the invariant.
+ * @param periods these only, since all together would be millions of rows in one sum · @param of these organisations only
+ */
+export const summed = (periods: readonly string[], of?: readonly string[]): RawBuilder<unknown> => sql`
+  select a.county, a.id as organisation_id, o.period, o.measure, sum(o.value)::int as value
+  from ${own} o join overview.place p on p.county = o.county and p.organisation_id = o.organisation_id and ${holds(sql`o.period`)}
+  ${superiors}
+  where o.period = any(${periods}::text[]) and ${of === undefined ? sql`true` : sql`a.id = any(${of}::uuid[])`}
+  group by 1, 2, 3, 4`
+
+/** Lets the rest of the transaction group and sort millions of rows in memory instead of in files. */
+export const inMemory = (ctx: Context) => ctx.query(sql`set local work_mem = '128MB'`)
+
+/** Forgets everything and fills it from the records, set-based: for a first start, a seed, and a rebuild. */
+export async function fill(ctx: Context): Promise<void> {
+  await inMemory(ctx)
+  await ctx.query(sql`delete from overview.rollup`)
+  await ctx.query(sql`delete from overview.own`)
+  await ctx.query(sql`delete from overview.place`)
+  await ctx.query(sql`
+    insert into overview.place (county, organisation_id, since, until, adds_to, adds_to_counties)
+    select county, organisation_id, since, until, adds_to, adds_to_counties from (${placesOf(undefined)}) p`)
+  await ctx.query(sql`
+    insert into overview.own (county, organisation_id, period, numbers)
+    select county, organisation_id, period, numbers from (${recorded(ctx, ['now', 'month', 'day'])}) n`)
+  const { deepest } = await ctx.get(sql<{ deepest: number | null }>`select max(cardinality(adds_to)) as deepest from overview.place`)
+  // From the deepest level up: each adds what it has and what lies below it to its direct superior of that period, so that no row is added more than once.
+  for (let depth = deepest ?? 0; depth > 1; depth -= 1) await addToSuperiors(ctx, depth)
+}
+
+const addToSuperiors = (ctx: Context, depth: number) =>
+  ctx.query(
+    addToRollup(sql`
+      select p.adds_to_counties[${depth - 1}], p.adds_to[${depth - 1}], s.period, s.measure, sum(s.value)::int
+      from overview.place p join (select * from ${own} o union all select * from overview.rollup) s
+        on s.county = p.county and s.organisation_id = p.organisation_id and ${holds(sql`s.period`)}
+      where cardinality(p.adds_to) = ${depth} group by 1, 2, 3, 4`),
+  )
+
+/** Sets these sums to what the invariant asks for, whatever they were. */
+export async function addUpAgain(ctx: Context, sums: readonly Touched[]): Promise<void> {
+  if (sums.length === 0) return
+  const [ids, periods] = [sums.map((t) => t.organisationId), sums.map((t) => t.period)]
+  const these = sql`(organisation_id, period) in (select * from unnest(${ids}::uuid[], ${periods}::text[]))`
+  await ctx.query(sql`delete from overview.rollup where county = any(${sums.map((t) => t.county)}::text[]) and ${these}`)
+  await ctx.query(addToRollup(sql`select * from (${summed([...new Set(periods)], [...new Set(ids)])}) s where ${these}`))
+}

@@ -1,0 +1,277 @@
+/**
+ * 年度档案: asked for, bound by a job, taken away by those who keep the records. The job reads with the rights of the post they acted in, as they are
+ * when it runs; how far it is stands in the row, committed record by record.
+ */
+import { Readable } from 'node:stream'
+import type { z } from 'zod'
+import type * as contract from '#contract/portal/papers'
+import type { BodyOf } from '#contract/operation'
+import { holds, reaches } from '#contract/roles'
+import { getOrganisation } from '#modules/directory/organisations'
+import {
+  addJob,
+  type Caller,
+  cannot,
+  type Context,
+  DomainError,
+  inNameOf,
+  insert,
+  type Job,
+  type MadeFile,
+  type Node,
+  sentAgain,
+  type Sentence,
+  type Services,
+  sql,
+  type StoredFile,
+  transact,
+  translate,
+  type Within,
+} from '#platform'
+import { Bundle } from './bundle.ts'
+import { fonts } from './fonts.ts'
+import { dutyBook, gatheringBook } from './ledgers.ts'
+import { writePaper } from './paper.ts'
+import type { Reader } from './verification.ts'
+import { fileName, type Gathering, isSettled } from './format.ts'
+import { type Duty, dutiesOf, gatheringAt, gatheringsOf, type Held } from './year.ts'
+import { Yearbook } from './yearbook.ts'
+
+type Shown = z.output<typeof contract.Yearbook>
+
+const columns = sql`id, organisation_id, year, form, state, done, total, bytes, encode(sha256, 'hex') as sha256, failure, asked_at, finished_at`
+
+const of = (node: Node) => sql`county = ${node.county} and organisation_id = ${node.id}`
+
+export const list = (ctx: Context, node: Node): Promise<Shown[]> =>
+  ctx.query(sql<Shown>`select ${columns} from papers.yearbook where ${of(node)} order by asked_at desc limit 50`)
+
+/** @throws DomainError ID_TAKEN */
+export async function ask(ctx: Context, node: Node, id: string, body: BodyOf<typeof contract.putYearbook>, origin: string): Promise<Shown> {
+  const before = await ctx.find(sql<Shown>`select ${columns} from papers.yearbook where county = ${node.county} and id = ${id}`)
+  const known = sentAgain(before, { organisationId: node.id }, body)
+  if (known !== undefined) return known
+  const asked = { county: node.county, id, organisationId: node.id, accountId: ctx.account.id, postId: ctx.post.id, ...body, origin }
+  const row = await ctx.get(sql<Shown>`${insert('papers.yearbook', asked)} returning ${columns}`)
+  const { behind } = await ctx.get(sql<{ behind: number }>`
+    select count(*)::int as behind from papers.yearbook where account_id = ${ctx.account.id} and state in ('WAITING', 'WORKING') and id <> ${id}`)
+  await addJob(ctx, 'papers.bindYearbook', { county: node.county, yearbookId: id }, { key: `papers.bindYearbook:${id}`, behind })
+  ctx.audit({ operation: 'papers.putYearbook', county: node.county, subjectId: node.id, rows: 1 })
+  return row
+}
+
+/** One that is not there is dropped already. */
+export async function drop(ctx: Context, node: Node, id: string): Promise<void> {
+  await ctx.query(sql`delete from papers.yearbook where ${of(node)} and id = ${id}`)
+}
+
+/** The finished file. @throws DomainError NOT_FOUND, NOT_READY */
+export async function take(ctx: Context, node: Node, id: string): Promise<{ fileId: string; name: string }> {
+  const row = await ctx.get(sql<{ fileId: string | null; year: number; form: Shown['form'] }>`
+    select file_id, year, form from papers.yearbook where ${of(node)} and id = ${id}`)
+  if (row.fileId === null) {
+    throw cannot('NOT_READY', '档案还在编制，完成后再下载。', 'The archive is still being bound; take it when it is ready.')
+  }
+  return { fileId: row.fileId, name: nameOf(node.name, row.year, row.form) }
+}
+
+const nameOf = (organisation: string, year: number, form: Shown['form']) =>
+  fileName([organisation, `${year}年度组织生活档案`], form === 'PDF' ? 'pdf' : 'zip')
+
+interface Asked {
+  county: string
+  id: string
+  organisationId: string
+  accountId: string
+  postId: string
+  year: number
+  form: Shown['form']
+  origin: string
+}
+
+export const bindingJob = (services: Services): Job => ({
+  name: 'papers.bindYearbook',
+  slow: true,
+  async steps(within, { county, yearbookId }) {
+    const asked = await within((ctx) =>
+      ctx.find(sql<Asked>`
+        select county, id, organisation_id, account_id, post_id, year, form, origin
+        from papers.yearbook where county = ${county} and id = ${yearbookId} and state in ('WAITING', 'WORKING')`),
+    )
+    if (asked === undefined) return
+    try {
+      await new Binding(services, asked, within).bind()
+    } catch (error) {
+      if (error instanceof Dropped) return
+      const { code, retryAfter, sentence } = translate(error)
+      // A database that is away or busy: it is tried again.
+      if (retryAfter !== undefined) throw error
+      await within((ctx) =>
+        ctx.query(sql`
+          update papers.yearbook set state = 'FAILED', failure = ${JSON.stringify(code === 'UNEXPECTED' ? broken : sentence)}::jsonb,
+            finished_at = platform.now() where county = ${asked.county} and id = ${asked.id}`),
+      )
+      // For the log; told as failed, it is not bound again.
+      if (code === 'UNEXPECTED') throw error
+    }
+  },
+})
+
+const broken: Sentence = {
+  zh: '编制时出了意外，没有做成。请再编制一次；如果还是这样，请联系管理员。',
+  en: 'Something went wrong while it was bound. Ask for it once more; if that fails too, tell the administrator.',
+}
+
+/** Whoever asked no longer wants it. */
+class Dropped extends Error {}
+
+/** Bytes of attachments in one zip. */
+const mostBytes = 512 * 1024 ** 2
+
+class Binding {
+  readonly #services: Services
+  readonly #asked: Asked
+  readonly #within: Within
+  #total = 0
+  #done = 0
+
+  constructor(services: Services, asked: Asked, within: Within) {
+    this.#services = services
+    this.#asked = asked
+    this.#within = within
+  }
+
+  async bind(): Promise<void> {
+    const { year, form, origin, county, id } = this.#asked
+    const { caller, node } = await this.#within((ctx) => this.#caller(ctx))
+    const read = <T>(work: (part: Context) => Promise<T>) => transact(this.#services.pool, work, { caller, reads: true })
+    const held = await read((part) => gatheringsOf(part, node, year))
+    const duties = await read((part) => dutiesOf(part, node, year))
+    const recorded = held.filter(isSettled)
+    this.#total = recorded.length
+    await this.#tell()
+    const reader: Reader = { origin, tellsReasons: true }
+    const organisation = await read((part) => getOrganisation(part, node.id))
+    const book = new Yearbook(await fonts(), organisation, year, held, reader)
+    book.duties(duties)
+    const made = { id, name: nameOf(node.name, year, form), mediaType: form === 'PDF' ? 'application/pdf' : 'application/zip' }
+    const records = this.#records(recorded, (one) => read((part) => gatheringAt(part, node, one.id)))
+    const kept = await (form === 'PDF'
+      ? this.#services.files.make(made, Readable.from(this.#bindPdf(book, records, held)))
+      : this.#makeBundle(made, new Bundle(node.name, year), (bundle) => this.#fill(bundle, { node, book, records, held, duties, reader })))
+    await this.#within(async (ctx) => {
+      await this.#services.files.keepMade(ctx, kept)
+      await ctx.query(sql`
+        update papers.yearbook set state = 'READY', file_id = ${kept.id}, bytes = ${kept.bytes}, sha256 = decode(${kept.sha256}, 'hex'),
+          finished_at = platform.now() where county = ${county} and id = ${id}`)
+      ctx.audit({ operation: 'papers.bindYearbook', county, subjectId: node.id, rows: recorded.length }, caller)
+    })
+  }
+
+  /** The records one after another, with how far it is told after each. */
+  async *#records(held: readonly Held[], read: (one: Held) => Promise<Gathering>): AsyncGenerator<{ record: Gathering; day: string }> {
+    for (const one of held) {
+      const { county, id } = this.#asked
+      const wanted = await this.#within((ctx) =>
+        ctx.find(sql<{ id: string }>`select id from papers.yearbook where county = ${county} and id = ${id}`),
+      )
+      if (wanted === undefined) throw new Dropped()
+      yield { record: await read(one), day: one.day }
+      this.#done += 1
+      await this.#tell()
+    }
+  }
+
+  async *#bindPdf(
+    book: Yearbook,
+    records: AsyncIterable<{ record: Gathering; day: string }>,
+    held: readonly Held[],
+  ): AsyncGenerator<Buffer> {
+    for await (const { record, day } of records) book.record(record, day)
+    book.without(held.filter((one) => !isSettled(one)))
+    yield await book.finish()
+  }
+
+  /** The zip goes to disk while it is filled, so that it is never whole in memory. */
+  async #makeBundle(made: MadeFile, bundle: Bundle, fill: (bundle: Bundle) => Promise<void>): Promise<StoredFile> {
+    const filling = fill(bundle).catch((error: Error) => {
+      bundle.content.destroy(error)
+      throw error
+    })
+    const [kept] = await Promise.all([this.#services.files.make(made, bundle.content), filling])
+    return kept
+  }
+
+  async #fill(bundle: Bundle, { node, book, records, held, duties, reader }: Year): Promise<void> {
+    const { year } = this.#asked
+    const all: Gathering[] = []
+    let bytes = 0
+    for await (const { record, day } of records) {
+      book.record(record, day)
+      all.push(record)
+      const at = new Date(record.plannedStart)
+      const minutes = await writePaper(record, 'MINUTES', reader, at)
+      const papers = [{ name: '会议记录', content: minutes.content }]
+      if (record.resolutions.length > 0) {
+        papers.push({ name: '决议摘录', content: (await writePaper(record, 'RESOLUTIONS', reader, at)).content })
+      }
+      const files = []
+      for (const { fileId, name } of record.files)
+        files.push({ ...(await this.#within((ctx) => this.#services.files.openHeld(ctx, fileId))), name })
+      bytes += files.reduce((sum, file) => sum + file.bytes, 0)
+      if (bytes > mostBytes) throw tooLarge()
+      bundle.addRecord(record, day, papers, files)
+    }
+    const without = held.filter((one) => !isSettled(one))
+    book.without(without)
+    bundle.add(nameOf(node.name, year, 'PDF'), await book.finish(), false)
+    bundle.add('会议活动台账.xlsx', await gatheringBook(node, year, all), false)
+    bundle.add('应办事项台账.xlsx', await dutyBook(node, year, duties), false)
+    bundle.finish(without)
+  }
+
+  /** How far it is, for everybody to see at once. */
+  async #tell(): Promise<void> {
+    const { county, id } = this.#asked
+    await transact(this.#services.pool, (ctx) =>
+      ctx.query(sql`
+        update papers.yearbook set state = 'WORKING', done = ${this.#done}, total = ${this.#total}
+        where county = ${county} and id = ${id} and state in ('WAITING', 'WORKING')`),
+    )
+  }
+
+  /** The person with the post they asked in, if they still hold it and it still reaches the organisation. @throws DomainError NOT_ALLOWED */
+  async #caller(ctx: Context): Promise<{ caller: Caller; node: Node }> {
+    const { accountId, postId, organisationId } = this.#asked
+    const posts = await this.#services.identity.posts(ctx, accountId)
+    const post = posts.find((one) => one.id === postId)
+    const node = await this.#services.hierarchy.find(ctx, organisationId)
+    if (
+      post === undefined ||
+      node === undefined ||
+      !holds(post.role, 'write:gathering', post.node.id === node.id) ||
+      !reaches(post, node)
+    ) {
+      throw new DomainError('NOT_ALLOWED')
+    }
+    const { name } = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
+    return { caller: inNameOf({ id: accountId, name, posts }, post, '编制年度档案'), node }
+  }
+}
+
+/** What goes into the zip of a year. */
+interface Year {
+  node: Node
+  book: Yearbook
+  records: AsyncIterable<{ record: Gathering; day: string }>
+  held: readonly Held[]
+  duties: readonly Duty[]
+  reader: Reader
+}
+
+const tooLarge = () =>
+  cannot(
+    'TOO_MANY_RECORDS',
+    '附件合计超过 512 MB，无法装进一个压缩包。请改用 PDF 一册，附件在原记录上下载。',
+    'The attachments exceed 512 MB together. Choose the PDF; attachments can be taken from the records.',
+  )

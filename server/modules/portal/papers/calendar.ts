@@ -1,0 +1,62 @@
+/** A calendar as iCalendar (RFC 5545): when and where, and what it is called. Nothing about persons: whoever has the address reads it. */
+import { ICalAlarmType, ICalCalendar, ICalEventStatus } from 'ical-generator'
+import type { z } from 'zod'
+import type { GatheringRow } from '#contract/party-life/meetings'
+import type { Revision } from '#modules/party-life/meetings'
+import { sittingOf } from '#rules'
+
+type Dated = Pick<z.output<typeof GatheringRow>, 'id' | 'title' | 'place' | 'plannedStart' | 'plannedEnd' | 'state' | 'segments'>
+
+/** How often a program should look again. Source: RFC 7986, 5.7. */
+const refreshSeconds = 3600
+
+/** Where no end is planned, it is as long as such gatherings usually are (PLAN-DAY). */
+const minutesOf = (row: Dated) => sittingOf({ ...row, groupId: null, kinds: row.segments.map(({ kind }) => kind) }).minutes
+
+/** Something of a later module in somebody's own calendar. The program reminds of it. */
+export interface CalendarEntry {
+  id: string
+  title: string
+  place: string
+  start: string
+  end: string
+  revision: { number: number; at: Date }
+}
+
+const alarmSeconds = 15 * 60
+
+/** @param revisions by gathering; the same record is the same text each time it is asked for */
+export function writeCalendar(
+  name: string,
+  rows: readonly Dated[],
+  revisions: ReadonlyMap<string, Revision>,
+  entries: readonly CalendarEntry[] = [],
+): string {
+  const calendar = new ICalCalendar({ name, prodId: '//Yigongli//Yigongli//ZH', ttl: refreshSeconds, timezone: null })
+  for (const row of rows) {
+    const start = new Date(row.plannedStart)
+    const revision = revisions.get(row.id)
+    calendar.createEvent({
+      id: `${row.id}@yigongli`,
+      start,
+      end: new Date(start.getTime() + minutesOf(row) * 60_000),
+      ...(revision === undefined ? {} : { sequence: revision.number, stamp: revision.at, lastModified: revision.at }),
+      summary: row.title,
+      ...(row.place === '' ? {} : { location: row.place }),
+      status: row.state === 'CANCELLED' ? ICalEventStatus.CANCELLED : ICalEventStatus.CONFIRMED,
+    })
+  }
+  for (const { id, title, place, start, end, revision } of entries)
+    calendar.createEvent({
+      id: `${id}@yigongli`,
+      start: new Date(start),
+      end: new Date(end),
+      sequence: revision.number,
+      stamp: revision.at,
+      summary: title,
+      location: place,
+      status: ICalEventStatus.CONFIRMED,
+      alarms: [{ type: ICalAlarmType.display, trigger: alarmSeconds }],
+    })
+  return calendar.toString()
+}

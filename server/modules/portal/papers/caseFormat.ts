@@ -1,0 +1,106 @@
+/** What was said in a case, as it stands on paper. */
+import type { getMyCase } from '#contract/core/cases'
+import type { ReturnsOf } from '#contract/operation'
+import type { getProcedure } from '#contract/core/procedures'
+import {
+  type Answers,
+  type Attached,
+  asked,
+  type Carried,
+  type Field,
+  type Form,
+  groundAsText,
+  isChosen,
+  isKnown,
+  isMember,
+  isPerson,
+  isSentence,
+  latestOf,
+  list,
+  type Person,
+} from '#procedures'
+import type { Cell, Sheet } from './pdfDocument.ts'
+import { dayInWords } from './format.ts'
+
+export type Case = ReturnsOf<typeof getMyCase>
+export type Entry = Case['entries'][number]
+export type Guide = ReturnsOf<typeof getProcedure>
+
+export const formOf = (guide: Guide, name: string | null) => (guide.forms[name ?? ''] ?? {}) as unknown as Form<Carried>
+
+export const machine = '系统自动办理'
+
+/** Whoever is refused something is told how to object. Source: 行政复议法 20, 行政诉讼法 46. */
+export const remedy = '如对本决定不服，可以自收到之日起六十日内依法申请行政复议，或者六个月内向人民法院提起行政诉讼。'
+
+export const asSentence = (text: string): string => text.replace(/[^。！？]$/u, '$&。')
+
+/** The paragraphs of a ruling; undefined for any other decision. */
+export const ruled = ({ established, ordered }: Answers): string[] | undefined =>
+  typeof established === 'string' && typeof ordered === 'string'
+    ? [`经查明：${asSentence(established)}`, '决定如下：', asSentence(ordered)]
+    : undefined
+
+/** @param fen whole 分 */
+export const inYuan = (fen: number): string => `${(fen / 100).toFixed(2)}元`
+
+/** A photo is a page; how many a PDF or a film has is not known here. */
+function counted(files: readonly Attached[]): string {
+  const pages = files.filter(({ mediaType }) => mediaType.startsWith('image/')).length
+  const others = files.length - pages
+  return [...(pages > 0 ? [`照片或扫描件${pages}页`] : []), ...(others > 0 ? [`电子文件${others}份`] : [])].join('，')
+}
+
+/** One page bears no number; several do, so that a loose one is found again. */
+export const finished = (sheet: Sheet): Promise<Buffer> => sheet.finish(sheet.pages === 1 ? 1 : 0)
+
+/** ■是 □否, or the answer; a line to write on where there is none. */
+export function written({ type, options = {} }: Field<Carried>, value: unknown): string {
+  const boxes = type === 'yes/no' ? { true: { zh: '是' }, false: { zh: '否' } } : options
+  if (Object.keys(boxes).length > 0) {
+    const chosen = (Array.isArray(value) ? value : [value]).map(String)
+    const all = Object.entries(boxes).map(([key, { zh }]) => `${chosen.includes(key) ? '■' : '□'}${zh}`)
+    // A box does not stand at the end of one line and its words on the next.
+    return all.join(all.join(' ').length > 20 ? '\n' : '\u3000')
+  }
+  if (type === 'person') {
+    const { name = '', identityNumber = '', phone = '' } = (value ?? {}) as Partial<Person>
+    return `姓名：${name}\n身份证号：${identityNumber}\n手机号：${phone}`
+  }
+  if (isMember(value) || isChosen(value)) return value.name
+  if (isSentence(value)) return value.zh
+  if (value === undefined) return ''
+  if (type === 'files') return counted(value as Attached[])
+  if (type === 'spot' || type === 'outline') return `经纬度：${groundAsText(value)}`
+  if (type === 'day') return dayInWords(value as string)
+  if (typeof value === 'number') return type === 'money' ? inYuan(value) : String(value)
+  return typeof value === 'string' ? value : ''
+}
+
+export const rowsOf = (form: Form<Carried>, answers: Answers | undefined): Cell[][] =>
+  (answers === undefined ? Object.entries(form).filter(([, field]) => !isKnown(field)) : asked(form, answers)).map(([key, field]) => [
+    { text: (answers === undefined ? field.words : (field.short ?? field.words)).zh, bold: true },
+    { text: written(field, answers?.[key]) },
+  ])
+
+/** Of a choice only what was chosen, and of a person what is known. */
+function said(field: Field<Carried>, answer: unknown): string {
+  if (typeof answer === 'boolean') return answer ? '是' : '否'
+  if (isPerson(answer)) return [answer.name, answer.identityNumber, answer.phone].filter(Boolean).join('\u3000')
+  const { options } = field
+  if (options === undefined) return written(field, answer)
+  return list(answer as string)
+    .map((one) => options[one]?.zh)
+    .join('、')
+}
+
+/** Answers as a record has them: nothing of what was left empty. @param keys of these questions alone */
+export const saidIn = (form: Form<Carried>, answers: Answers, keys?: readonly string[]): [question: string, answer: string][] =>
+  asked(form, answers).flatMap(([key, field]): [string, string][] => {
+    const text = answers[key] === undefined || keys?.includes(key) === false ? '' : said(field, answers[key])
+    return text === '' ? [] : [[(field.short ?? field.words).zh, text]]
+  })
+
+/** Everything that was said up to this entry, as it was said last. */
+export const latest = (guide: Guide, { entries }: Case, until: Entry): Answers =>
+  latestOf(entries.slice(0, entries.indexOf(until) + 1).map(({ form, answers }) => ({ form: formOf(guide, form), answers })))

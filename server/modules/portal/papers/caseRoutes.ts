@@ -1,0 +1,79 @@
+/** Papers of cases are written from what their reader may see, with the rights of whoever asks. */
+import { consequences, readShown } from '#modules/core/cases'
+import { handOut } from '#modules/core/certificates'
+import { getCasePaper, getFollowedPaper, getMyCasePaper } from '#contract/core/caseDocuments'
+import * as cases from '#contract/core/cases'
+import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
+import type { Operation } from '#contract/operation'
+import { getItem } from '#contract/public-services/services'
+import { kindOf } from '#procedures'
+import { type Call, type Caller, type Context, DomainError, type Handled, type Services } from '#platform'
+import { writeCasePaper, writeEmptyForm } from './casePaper.ts'
+import type { Case, Guide } from './caseFormat.ts'
+import { isCertificate, writeCertificate } from './certificatePaper.ts'
+import { handlePaper } from './handlePaper.ts'
+import { type Item, writeItemForm, writeItemPaper } from './itemPaper.ts'
+import { transferPaper } from './transferPaper.ts'
+import { fileName } from './format.ts'
+
+export function caseRoutes(services: Services): Handled[] {
+  const { perform } = services
+  /** The guide of a service item or of one thing in life; undefined for any other procedure. */
+  const itemOf = async (ctx: Context, caller: Caller, { code, version }: Guide) =>
+    kindOf(code) === code
+      ? undefined
+      : ((await perform(ctx, getItem, caller, { params: { code }, query: { version: String(version) } })) as Item)
+
+  /** Reads what else the paper of this entry says. @returns what writes it */
+  async function writerOf(
+    ctx: Context,
+    { caller, origin }: Pick<Call<Operation>, 'caller' | 'origin'>,
+    shown: Case,
+    entryId: string,
+    guide: Guide,
+  ) {
+    if (isCertificate(shown, entryId)) {
+      const certificate = await handOut(ctx, services, shown, origin)
+      return () => writeCertificate(shown, certificate, guide)
+    }
+    const item = await itemOf(ctx, caller, guide)
+    const [follows, title = '收件回执'] = [consequences.get(guide.code), shown.entries.find(({ id }) => id === entryId)?.paper?.zh]
+    const mark = await follows?.seen?.(ctx, services, await readShown(ctx, services, shown), title)
+    if (item === undefined)
+      return transferPaper(shown, entryId, guide, ctx.now) ?? (() => writeCasePaper(shown, entryId, guide, ctx.now, mark))
+    const whole = await readShown(ctx, services, shown)
+    return () => writeItemPaper(shown, whole, entryId, guide, item)
+  }
+
+  const paperOf = async (
+    ctx: Context,
+    { caller, network, origin }: Pick<Call<Operation>, 'caller' | 'network' | 'origin'>,
+    read: Operation,
+    of: Record<string, string> & { entryId: string },
+  ) => {
+    const { entryId, ...params } = of
+    const whole = (await perform(ctx, read, caller, { params, network })) as Case
+    const asked = { params: { code: whole.procedure }, query: { version: String(whole.version) } }
+    const guide = (await perform(ctx, getProcedure, caller, asked)) as Guide
+    if (whole.personal === 'erased') throw new DomainError('ENDED')
+    const write = await writerOf(ctx, { caller, origin }, whole, entryId, guide)
+    return async () => {
+      const paper = await write()
+      if (paper === undefined) throw new DomainError('NOT_FOUND')
+      return { content: paper.content, name: fileName([...new Set([whole.words.zh, paper.title])], 'pdf') }
+    }
+  }
+  return [
+    handlePaper(getProcedurePaper, async (ctx, { params, caller }) => {
+      const guide = (await perform(ctx, getProcedure, caller, { params })) as Guide
+      const item = await itemOf(ctx, caller, guide)
+      return async () => ({
+        content: await (item === undefined ? writeEmptyForm(guide, ctx.now) : writeItemForm(guide, item, ctx.now)),
+        name: fileName([guide.words.zh, '申请表'], 'pdf'),
+      })
+    }),
+    handlePaper(getMyCasePaper, (ctx, call) => paperOf(ctx, call, cases.getMyCase, call.params)),
+    handlePaper(getFollowedPaper, (ctx, call) => paperOf(ctx, call, cases.followCase, call.params)),
+    handlePaper(getCasePaper, (ctx, call) => paperOf(ctx, call, cases.getCase, call.params)),
+  ]
+}

@@ -1,0 +1,115 @@
+/**
+ * 日历订阅: a private address for a calendar program. The secret in it is made by the person's device; only its keyed hash is kept, so
+ * it can be revoked but never shown again. What it shows is what its owner may see on the day it is asked: a post that has ended shows nothing.
+ */
+import type { z } from 'zod'
+import type * as contract from '#contract/portal/papers'
+import type { BodyOf } from '#contract/operation'
+import { holds, reaches } from '#contract/roles'
+import { reachOf, listMine, listOwnGatherings, revisionsOf } from '#modules/party-life/meetings'
+import { namesOf } from '#modules/directory/organisations'
+import { cannot, type Context, DomainError, inNameOf, type Node, type Post, sentAgain, type Services, sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { type CalendarEntry, writeCalendar } from './calendar.ts'
+
+type Shown = z.output<typeof contract.Feed>
+
+const columns = sql`id, organisation_id, label, created_at, read_on`
+const mostFeeds = 20
+
+/** SQL: is this the feed of this secret, under whichever key its hash was made? */
+const hasToken = ({ secrets }: Services, token: string) => sql<boolean>`token_hash = any(${secrets.lookups('feed', token)}::bytea[])`
+
+async function named(ctx: Context, rows: readonly Omit<Shown, 'organisationName'>[]): Promise<Shown[]> {
+  const names = await namesOf(
+    ctx,
+    rows.flatMap((row) => row.organisationId ?? []),
+  )
+  return rows.map((row) => ({ ...row, organisationName: names.get(row.organisationId ?? '') ?? '' }))
+}
+
+export async function list(ctx: Context): Promise<Shown[]> {
+  const rows = await ctx.query(sql<Omit<Shown, 'organisationName'>>`
+    select ${columns} from papers.feed where account_id = ${ctx.account.id} order by created_at desc`)
+  return named(ctx, rows)
+}
+
+/** The post in which this account may read the life of this organisation. */
+const readingPost = (posts: readonly Post[], node: Node): Post | undefined =>
+  posts.find((post) => holds(post.role, 'read:gathering') && reaches(post, node))
+
+const tooMany = () =>
+  cannot('TOO_MANY_FEEDS', `最多 ${mostFeeds} 个日历订阅，请先停用不用的。`, `At most ${mostFeeds} feeds; revoke one you no longer use.`)
+
+/** The same request twice is one feed. @throws DomainError NOT_FOUND, ID_TAKEN, TOO_MANY_FEEDS */
+export async function put(
+  ctx: Context,
+  services: Services,
+  id: string,
+  { token, organisationId, label }: BodyOf<typeof contract.putFeed>,
+): Promise<Shown> {
+  const { id: accountId, posts } = ctx.account
+  const before = await ctx.find(sql<Omit<Shown, 'organisationName'> & { isOwn: boolean }>`
+    select ${columns}, account_id = ${accountId} and ${hasToken(services, token)} as "isOwn" from papers.feed where id = ${id}`)
+  const known = sentAgain(before, { isOwn: true }, { organisationId })
+  if (known !== undefined) {
+    const { isOwn: _own, ...row } = known
+    return (await named(ctx, [row]))[0] as Shown
+  }
+  if (organisationId !== null) {
+    const node = await services.hierarchy.find(ctx, organisationId)
+    if (node === undefined || readingPost(posts, node) === undefined) throw new DomainError('NOT_FOUND')
+  }
+  if ((await list(ctx)).length >= mostFeeds) throw tooMany()
+  const row = await ctx.get(sql<Omit<Shown, 'organisationName'>>`
+    insert into papers.feed (account_id, id, token_hash, organisation_id, label)
+    values (${accountId}, ${id}, ${services.secrets.lookup('feed', token)}, ${organisationId}, ${label}) returning ${columns}`)
+  return (await named(ctx, [row]))[0] as Shown
+}
+
+/** @throws DomainError NOT_FOUND */
+export async function revoke(ctx: Context, id: string): Promise<void> {
+  await ctx.get(sql<{ id: string }>`delete from papers.feed where id = ${id} and account_id = ${ctx.account.id} returning id`)
+}
+
+type Entries = (ctx: Context) => Promise<CalendarEntry[]>
+let entriesOf: Entries = () => Promise.resolve([])
+
+/** What a later module puts into the caller's own calendar (`Module.provides`). */
+export function provideCalendarEntries(provided: Entries): void {
+  entriesOf = provided
+}
+
+/** Days before and after today that a calendar shows: thirteen months each way, as the phone keeps them. */
+const shownDays = 396
+/** More than any organisation holds itself in that time. */
+const mostRows = 1000
+
+/** The calendar at this address. @throws DomainError NOT_FOUND when there is none, or its owner may no longer see it */
+export async function read(ctx: Context, services: Services, token: string): Promise<string> {
+  const feed = await ctx.get(sql<{ id: string; accountId: string; organisationId: string | null; name: string; subjectId: string | null }>`
+    select f.id, f.account_id, f.organisation_id, a.name, a.subject_id
+    from papers.feed f join platform.account a on a.id = f.account_id and a.closed_at is null where ${hasToken(services, token)}`)
+  const posts = await services.identity.posts(ctx, feed.accountId)
+  const { accountId: owner, name, subjectId } = feed
+  const today = dayOf(ctx.now)
+  await ctx.query(sql`update papers.feed set read_on = ${today} where id = ${feed.id} and read_on is distinct from ${today}`)
+  const asOwner = <T>(post: Post | null, work: (part: Context) => Promise<T>) =>
+    ctx.as(inNameOf({ id: owner, name, subjectId, posts }, post), work)
+  if (feed.organisationId === null) {
+    const home = posts.find((post) => post.role === 'MEMBER')
+    const entries = await asOwner(null, entriesOf)
+    if (home === undefined && entries.length === 0) throw new DomainError('NOT_FOUND')
+    // A guest's gatherings lie in the county of the host.
+    const counties = [...new Set(posts.filter(({ role }) => role === 'MEMBER' || role === 'GUEST').map(({ node }) => node.county))]
+    const { items } = home === undefined ? { items: [] } : await asOwner(home, (part) => listMine(part, counties, { limit: mostRows }))
+    return writeCalendar('我的组织生活', items, await revisionsOf(ctx, items), entries)
+  }
+  const node = await services.hierarchy.find(ctx, feed.organisationId)
+  const post = node === undefined ? undefined : readingPost(posts, node)
+  if (node === undefined || post === undefined) throw new DomainError('NOT_FOUND')
+  const span = { from: addDays(today, -shownDays), until: addDays(today, shownDays), limit: mostRows }
+  const branch = await reachOf(ctx, node)
+  const { items } = await asOwner(post, (part) => listOwnGatherings(part, { ...branch, path: node.path }, span))
+  return writeCalendar(node.name, items, await revisionsOf(ctx, items))
+}

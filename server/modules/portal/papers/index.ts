@@ -1,0 +1,25 @@
+/** Papers: what a branch prints, files and carries away. */
+import type { Module } from '#platform'
+import { bindingJob } from './binding.ts'
+import { caseRoutes } from './caseRoutes.ts'
+import { routes } from './routes.ts'
+import { tables } from './tables.ts'
+
+export type { CalendarEntry } from './calendar.ts'
+export { provideCalendarEntries } from './feeds.ts'
+export { finished } from './caseFormat.ts'
+export { fonts } from './fonts.ts'
+export { handlePaper } from './handlePaper.ts'
+export { type Column, excel, workbook } from './ledgers.ts'
+export { breakLines, naturalWidth } from './lineBreaking.ts'
+export { Pen } from './drawing.ts'
+export { agreedIfLarge } from './routes.ts'
+export { body, type Cell, centred, note, Sheet, small } from './pdfDocument.ts'
+export { dayInWords, fileName } from './format.ts'
+
+export const papers: Module = {
+  name: 'papers',
+  tables,
+  handlers: (services) => [...routes(services), ...caseRoutes(services)],
+  jobs: (services) => [bindingJob(services)],
+}

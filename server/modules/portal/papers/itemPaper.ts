@@ -1,0 +1,221 @@
+/**
+ * The papers of a service item and of one thing in life, in the words that the law asks for. Each says what held on its day, whenever it is printed.
+ * Source: 行政许可法 32, 38, 45, 69.
+ */
+import type { Whole } from '#modules/core/cases'
+import { numberInParts } from '#contract/core/cases'
+import type { ReturnsOf } from '#contract/operation'
+import type { getItem } from '#contract/public-services/services'
+import { type Answers, type Clock, clocksOf, dueHere, timeInWords } from '#procedures'
+import { cited, mendingSteps } from '#procedures/services'
+import { asSentence, type Case, finished, formOf, type Guide, inYuan, latest, remedy, rowsOf, ruled, saidIn } from './caseFormat.ts'
+import { fonts } from './fonts.ts'
+import { body, centred, note, Sheet, small } from './pdfDocument.ts'
+import { dayInWords } from './format.ts'
+
+export type Item = ReturnsOf<typeof getItem>
+type Fact = [name: string, text: string]
+
+/** What a paper is written from. */
+interface Then {
+  item: Item
+  /** 您于2026年3月2日提出的“高龄津贴”申请 */
+  asked: string
+  step: string
+  known: Answers
+  /** The answers of the application under these keys; without keys, all. */
+  said: (...keys: string[]) => Fact[]
+  /** An answer of this step as a sentence, or the words of its choice. */
+  told: (key: string) => string
+  /** 2026年3月9日前: when the time of its state runs out. */
+  due: string
+  clocks: Clock[]
+  /** The office that decides. */
+  decider: string
+}
+
+/** Paragraphs above a table and below it. */
+interface Wording {
+  says: string[]
+  facts?: Fact[]
+  below?: string[]
+}
+
+const before = (due: Clock['due']): string =>
+  due === null ? '规定期限内' : `${dayInWords(due.day)}前${due.provisional ? '（节假日公布后再核定）' : ''}`
+
+/** One thing in life rests on the laws of all its items, which would fill the page. */
+const basisOf = ({ parts, basis }: Item): string => (parts.length > 0 ? '见各事项的办事指南' : basis.map((one) => cited(one).zh).join(''))
+
+const feesOf = ({ fees, parts }: Item): string =>
+  fees
+    .map(({ name, fen, basis, rates }) => `${parts.length > 0 ? name.zh : ''}${rates ?? inYuan(fen)}，依据${cited(basis).zh}`)
+    .join('\n') || '不收费'
+
+/** Who does it, by when, and what it costs. */
+const terms = ({ item, said, clocks, decider }: Then): Fact[] => [
+  ...(item.parts.length > 0 ? said('parts') : [['办理机关', decider] as Fact]),
+  ...clocks.map(({ words, time, due }): Fact => [words.zh, `${timeInWords(time).zh}${due === null ? '' : `，${before(due)}`}`]),
+  ['不计入期限', item.links.map(({ zh }) => zh).join('、')],
+  ...said('delivery'),
+  ['收费', feesOf(item)],
+]
+
+const granted = ({ asked, known, said, told }: Then): Wording => ({
+  says: ruled(known) ?? [
+    `${asked}，${known['promise'] === true ? '根据您的承诺，决定予以批准，事后核查' : '经审查符合条件，决定予以批准'}。`,
+  ],
+  facts: [['金额', told('amount')], ...said('account', 'delivery')],
+  below: [remedy],
+})
+
+/** By the step or else the state that gives the paper; every other one is a grant. */
+const wordings: Record<string, (then: Then) => Wording> = {
+  RECEIVED: ({ item, asked, known, said, due }) => ({
+    says: [`${asked}，已收到。`],
+    facts: [...said(), ['收费', feesOf(item)]],
+    below: [
+      known['life'] !== undefined
+        ? '本事项随“一件事”一并办理，不用另行申请。'
+        : item.promised === null
+          ? '本事项当场办理；材料不齐的，一次告知需要补正的全部内容。'
+          : `收件不是受理。材料不齐的，在${due}一次告知需要补正的全部内容；到期没有告知的，自收件之日起即为受理。受理后${item.promised.zh}内办结。`,
+      ...(said('originals').length > 0 ? ['收取的原件凭本回执退还，请妥善保管。'] : []),
+    ],
+  }),
+  CORRECTING: ({ asked, told, due }) => ({
+    says: [`${asked}，材料不齐全或者不符合法定形式。现将需要补正的全部内容一次告知如下：`, told('what')],
+    below: [`请在${due}补正，可以用手机提交，也可以交到收件的窗口。到期不补正的，视为撤回申请，以后可以重新申请。`],
+  }),
+  ACCEPTED: (then) => {
+    const { asked, step, clocks } = then
+    const since = dayInWords(clocks[0]?.since ?? '')
+    const how = { silence: `在规定期限内没有告知补正，自${since}起即为受理`, join: '已随“一件事”一并受理' }[step]
+    return { says: [`${asked}，${how ?? '材料齐全、符合法定形式，决定予以受理'}。`], facts: terms(then) }
+  },
+  DEFICIENT: (then) => ({
+    says: [`${then.asked}，主要材料齐全，根据您的承诺先予受理。`],
+    facts: [...then.said('lacking', 'supplyBy'), ...terms(then)],
+    below: ['承诺的材料补交后才作出决定；到期不补交的，视为撤回申请。'],
+  }),
+  // Source: 行政许可法 42.
+  extend: (then) => ({
+    says: [
+      `${then.asked}，不能在原定期限内作出决定，经本机关负责人批准，延长办理期限。`,
+      `理由：${then.told('reason')}`,
+      '延长后的期限如下：',
+    ],
+    facts: terms(then),
+  }),
+  mend: ({ asked, step, known, told }) => ({
+    says: [`${asked}，${told('slip')}有笔误，现予更正。`],
+    facts: [
+      ['原来写的', String(known['miswritten'])],
+      ['更正为', String(known['mended'])],
+      ['更正的依据', told('reason')],
+    ],
+    below: [`${step === 'mend' ? '' : '原来的证照作废，请下载或领取新的。'}更正得不对的，请告诉办理机关。`],
+  }),
+  LINK: ({ asked, told }) => ({
+    says: [`${asked}，依法需要${told('link')}，预计到${told('until')}结束。`, '所需时间不计入办理期限，结束后继续计算。'],
+  }),
+  NOT_ACCEPTED: ({ asked, told }) => ({
+    says: [`${asked}，经审查，决定不予受理。`, `理由：${told('reason')}`, `办理途径：${told('where')}`],
+    below: [remedy],
+  }),
+  REFUSED: ({ asked, told }) => ({ says: [`${asked}，经审查，决定不予批准。`, `理由：${told('reason')}`], below: [remedy] }),
+  STOPPED: ({ asked, told }) => ({ says: [`${asked}，决定终止办理。`, `理由：${told('reason')}`], below: [remedy] }),
+  REVOKED: ({ item: { results }, asked, told }) => ({
+    says: [
+      `${asked}，此前根据您的承诺予以批准。经核查承诺不实，决定撤销${results.map(({ zh }) => `，所发“${zh}”不得再使用`).join('')}。`,
+      `理由：${told('reason')}`,
+    ],
+    below: [remedy],
+  }),
+}
+/** States of the same wording. */
+const alike: Record<string, string> = { RUNNING: 'ACCEPTED' }
+
+/** @param shown as its reader may see it, with their masks @returns undefined where that entry gave no paper */
+export async function writeItemPaper(shown: Case, whole: Whole, entryId: string, guide: Guide, item: Item) {
+  const n = shown.entries.findIndex(({ id }) => id === entryId)
+  const [entry, row] = [shown.entries[n], whole.rows[n]]
+  const title = n === 0 ? '收件回执' : entry?.paper?.zh
+  if (entry === undefined || row === undefined || title === undefined) return undefined
+  const known = latest(guide, shown, entry)
+  const life = { ...whole.life, entries: whole.life.entries.slice(0, n + 1), answers: known }
+  const application = formOf(guide, guide.opens)
+  const decider = whole.offices.get('head')?.name ?? shown.office
+  const isMend = mendingSteps.includes(row.step)
+  const wording = (wordings[isMend ? 'mend' : row.step] ?? wordings[alike[row.state] ?? row.state] ?? granted)({
+    item,
+    asked: `您于${dayInWords(shown.openedOn)}提出的“${shown.words.zh}”申请`,
+    step: entry.step,
+    known,
+    said: (...keys) => saidIn(application, known, keys.length === 0 ? undefined : keys),
+    told(key) {
+      const [[, text] = ['', '']] = saidIn(formOf(guide, entry.form), entry.answers, [key])
+      return formOf(guide, entry.form)[key]?.type === 'text' ? asSentence(text) : text
+    },
+    due: before(dueHere(whole.defined, life)),
+    clocks: clocksOf(whole.defined, life),
+    decider,
+  })
+  const sheet = new Sheet(await fonts(), { title, foot: `${shown.words.zh}　${shown.number}`, at: new Date(entry.at ?? entry.on) })
+  sheet.title(title)
+  sheet.right(`办件编号　${numberInParts(shown.number)}`, small, 0)
+  sheet.gap(8)
+  sheet.paragraph(`${(known['applicant'] as { name: string }).name}：`, body, 0)
+  for (const text of wording.says) sheet.paragraph(text)
+  const facts = wording.facts?.filter(([, text]) => text !== '') ?? []
+  sheet.gap(facts.length === 0 ? 0 : 6)
+  sheet.table(
+    [110, 338],
+    facts.map(([name, text]) => [centred(name, true), { text }]),
+  )
+  sheet.gap(facts.length === 0 ? 0 : 6)
+  for (const text of wording.below ?? []) sheet.paragraph(text, facts.length === 0 ? body : facts.length > 6 ? note : small)
+  sheet.gap(4)
+  sheet.paragraph(`依据：${basisOf(item)}`, note, 0)
+  // A receipt is of whoever took the papers, a grant of whoever decides, and what the machine did of the window.
+  const taker = row.nodeId === null ? shown.office : entry.by.zh.replace(/代办$/, '')
+  sheet.closing(isMend || row.state in wordings || row.state in alike ? taker : decider, `（盖章）${dayInWords(entry.on)}`)
+  return { title, content: await finished(sheet) }
+}
+
+/** The form of an item as it is filled in by hand: with the papers to bring, the fee and the time. */
+export async function writeItemForm(guide: Guide, item: Item, now: Date): Promise<Buffer> {
+  const title = `${guide.words.zh}申请表`
+  const sheet = new Sheet(await fonts(), { title, foot: title, at: now })
+  sheet.title(title)
+  const fields = Object.entries(formOf(guide, guide.opens)).filter(([, { type, atCounter }]) => type !== 'files' && atCounter !== true)
+  const home = [{ text: '您住在哪个乡镇、哪个村？', bold: true }, { text: '' }]
+  sheet.table([170, 278], [home, ...rowsOf(Object.fromEntries(fields), undefined)], { height: 34 })
+  // Source: 行政许可法 31.
+  sheet.gap(6)
+  sheet.paragraph([{ text: '本人保证所填内容和所交材料真实。', bold: true }], note, 0, 70)
+  sheet.signatures(['申请人签名', '日期'])
+  const rows = item.papers
+    .filter(({ spared }) => spared === null)
+    .map(({ name, when, original, later }) => [
+      { text: `□${name.zh}` },
+      { text: [item.situations[when ?? '']?.zh ?? '都要交', ...(later ? ['可以受理后补交'] : [])].join('；') },
+      centred(original ? '原件' : '照片或复印件'),
+    ])
+  // What is only read stands below the signature, or together on the back.
+  sheet.keep(note.lead * 7 + (rows.length === 0 ? 0 : 36 * (rows.length + 1)))
+  sheet.centred('办事须知', small, true)
+  if (rows.length > 0)
+    sheet.table([170, 188, 90], rows, { head: ['要带的材料', '什么情况要交', '形式'].map((text) => centred(text, true)) })
+  sheet.gap(6)
+  const spared = item.papers.flatMap(({ name, spared: why }) => (why === null ? [] : [name.zh]))
+  const lines = [
+    ...(rows.length === 0 ? ['不用带材料。'] : []),
+    ...(spared.length === 0 ? [] : [`由部门提供，不用带：${spared.join('、')}。`]),
+    `时限：${item.promised === null ? '当场办结' : `受理后${item.promised.zh}内办结`}。收费：${feesOf(item).replaceAll('\n', '；')}。`,
+    `依据：${basisOf(item)}。`,
+    `填好后交给村便民服务站或乡镇便民服务中心，也可以用手机办。`,
+  ]
+  sheet.paragraph(lines.join('\n'), note, 0)
+  return finished(sheet)
+}

@@ -1,0 +1,38 @@
+/** 学习台账: what a member has studied with others in a year, on A4 for its owner. */
+import type { z } from 'zod'
+import type { Ledger } from '#contract/party-life/study'
+import type { Node } from '#platform'
+import { everywhere, inHours, tenthsOf } from '#rules'
+import { fonts } from './fonts.ts'
+import { centred, note, Sheet, small } from './pdfDocument.ts'
+
+/** @param home where they belong, if anywhere @param today the day it is drawn */
+export async function writeLearning(
+  { year, learning, items, classes }: z.output<typeof Ledger>,
+  { name, home, today }: { name: string; home: Node | undefined; today: string },
+): Promise<Buffer> {
+  const title = `${year}年党员学习台账`
+  const sheet = new Sheet(await fonts(), { title: `${name} ${title}`, foot: `${name}　${title}`, at: new Date(today) })
+  sheet.title(title)
+  sheet.centred([name, home?.name ?? ''].join('　').trim(), small)
+  sheet.gap(12)
+  sheet.paragraph(learning.sentence.zh, small, 0)
+  sheet.gap(12)
+  const when = { on: `${year}-01-01`, at: home?.county ?? everywhere.at }
+  const together = items.map(({ heldOn: on, title: held, studied, training, minutes }) => {
+    return { on, what: [held, studied.join('、')].filter((part) => part !== '').join('：'), training, minutes }
+  })
+  const taught = classes.map(({ lastDay: on, title: what, minutes }) => ({ on, what, training: true, minutes }))
+  const rows = [...together, ...taught]
+    .toSorted((a, b) => (a.on < b.on ? 1 : a.on > b.on ? -1 : 0))
+    .map(({ on, what, training, minutes }) => [
+      centred(on),
+      { text: `${what}${training ? '（集中培训）' : ''}` },
+      centred(inHours(tenthsOf(minutes, when))),
+    ])
+  if (rows.length === 0) sheet.paragraph('这一年还没有记入的集体学习。', small, 0)
+  else sheet.table([84, 300, 64], rows, { head: ['日期', '活动与学习内容', '学时'].map((text) => centred(text, true)) })
+  sheet.gap(14)
+  sheet.paragraph(`由已确认的会议记录和培训班的参加情况自动生成，只计集体学习和集中培训；自学不记、不报。${today}`, note, 0)
+  return sheet.finish()
+}

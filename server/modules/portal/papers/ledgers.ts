@@ -1,0 +1,216 @@
+/** 台账 as Excel: one row each, real dates and numbers, a head that stays and filters; no macro, no formula, nothing entered twice. */
+import exceljs from 'exceljs'
+import { dutyStates } from '#contract/party-life/duties'
+import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
+import { type Context, type Node, outsideTransactions } from '#platform'
+import { type Carried, cellOf, headOf, type Register, unitHead, untilHead, versionHead } from '#procedures'
+import type { RegisterEntry } from '#modules/directory/registers'
+import { floatStateWords, gatheringKinds } from '#rules'
+import { dayOfMoment, type Gathering, kindsOf, tight, timeOf } from './format.ts'
+import { type BranchYear, type Duty, dutiesOf, type FloatingRow, gatheringAt, gatheringsOf, yearsBelow } from './year.ts'
+
+type Value = string | number | Date | null
+
+/** A column of a sheet. */
+export interface Column<Row> {
+  head: string
+  width: number
+  /** How numbers and dates are shown; text otherwise. */
+  format?: 'yyyy-mm-dd' | '0' | '0.00'
+  value(row: Row): Value
+}
+
+/** A legal date as Excel keeps it: no time, no zone. */
+const dateOf = (day: string | null): Date | null => (day === null ? null : new Date(`${day}T00:00:00Z`))
+
+/** Of what has a rule on how many must come; where there is none, that is said. */
+function validityOf({ verdicts }: Gathering): string {
+  if (verdicts.length === 0) return ''
+  if (verdicts.some(({ valid }) => !valid)) return '无效'
+  return verdicts.some(({ ruleId }) => ruleId !== null) ? '有效' : '没有最低人数'
+}
+
+const gatheringColumns: Column<Gathering>[] = [
+  { head: '日期', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.heldOn) },
+  { head: '开始', width: 8, value: (row) => (row.actualStart === null ? '' : timeOf(row.actualStart)) },
+  { head: '结束', width: 8, value: (row) => (row.actualEnd === null ? '' : timeOf(row.actualEnd)) },
+  { head: '计划日期', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(dayOfMoment(row.plannedStart)) },
+  { head: '名称', width: 44, value: (row) => row.title },
+  { head: '类别', width: 28, value: kindsOf },
+  { head: '方式', width: 12, value: (row) => gatheringModes.words[row.mode].zh },
+  { head: '地点', width: 24, value: (row) => row.place },
+  { head: '主持人', width: 10, value: (row) => row.hostName },
+  { head: '记录人', width: 10, value: (row) => row.recorderName },
+  { head: '确认人', width: 10, value: (row) => row.confirmedByName },
+  { head: '应到', width: 7, format: '0', value: (row) => row.expected },
+  { head: '实到', width: 7, format: '0', value: (row) => row.present },
+  {
+    head: '是否有效',
+    width: 10,
+    value: validityOf,
+  },
+  { head: '决议数', width: 8, format: '0', value: (row) => row.resolutions.length },
+  { head: '状态', width: 10, value: (row) => gatheringStates.words[row.state].zh },
+  { head: '补录', width: 7, value: (row) => (row.lateEntry ? '是' : '否') },
+  { head: '更正数', width: 8, format: '0', value: (row) => row.amendments.length },
+  { head: '记录指纹（SHA-256）', width: 68, value: (row) => (row.altered ? '确认后被改动' : (row.digest ?? '')) },
+]
+
+const dutyColumns: Column<Duty>[] = [
+  { head: '事项', width: 26, value: (row) => row.ruleName },
+  { head: '周期', width: 12, value: (row) => (row.period === '-' ? '' : row.period) },
+  { head: '起', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.periodStart) },
+  { head: '止', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.periodEnd) },
+  { head: '应完成次数', width: 12, format: '0', value: (row) => row.required },
+  { head: '已完成次数', width: 12, format: '0', value: (row) => row.done },
+  { head: '状态', width: 12, value: (row) => dutyStates.words[row.state].zh },
+  { head: '说明', width: 70, value: (row) => tight(row.why.zh) },
+  { head: '依据', width: 50, value: (row) => row.citation },
+]
+
+/** What organisational life asks for by number, in the order of the rules. */
+const counted = segmentKinds.flatMap((kind) => {
+  const { zh: name, duty } = gatheringKinds[kind]
+  return duty === null ? [] : [{ ruleId: duty.ruleId, name }]
+})
+
+const yearColumns: Column<BranchYear>[] = [
+  { head: '上级党组织', width: 30, value: (row) => row.trail },
+  { head: '党组织', width: 30, value: (row) => row.name },
+  ...counted.flatMap(({ ruleId, name }): Column<BranchYear>[] => [
+    { head: `${name}应完成`, width: 12, format: '0', value: (row) => row.rules.get(ruleId)?.required ?? 0 },
+    { head: `${name}已完成`, width: 12, format: '0', value: (row) => row.rules.get(ruleId)?.done ?? 0 },
+  ]),
+  { head: '逾期事项', width: 10, format: '0', value: (row) => [...row.rules.values()].reduce((sum, { missed }) => sum + missed, 0) },
+]
+
+const floatingColumns: Column<FloatingRow>[] = [
+  { head: '姓名', width: 10, value: (row) => row.name },
+  { head: '流出地支部', width: 28, value: (row) => row.homeName },
+  { head: '去向', width: 30, value: (row) => row.destinationName },
+  { head: '单位', width: 20, value: (row) => row.destination.unit },
+  { head: '外出日期', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.outOn) },
+  { head: '预计返回', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.expectedBackOn) },
+  { head: '状态', width: 18, value: (row) => floatStateWords[row.state].zh },
+  { head: '流入地', width: 26, value: (row) => row.hostName },
+  { head: '编入支部', width: 26, value: (row) => row.branchName },
+  { head: '活动证', width: 10, value: (row) => (row.passState === null ? '' : passWords[row.passState]) },
+  { head: '最近要办', width: 44, value: (row) => tight(row.clock?.sentence.zh ?? '') },
+]
+
+/** The media type of a workbook. */
+export const excel = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
+
+/** Rows as an Excel workbook with a second sheet that says what it is about. */
+export async function workbook<Row>(
+  sheetName: string,
+  columns: readonly Column<Row>[],
+  rows: readonly Row[],
+  about: readonly string[],
+): Promise<Buffer> {
+  outsideTransactions('a ledger')
+  const book = new exceljs.Workbook()
+  book.creator = '一公里 Yigongli'
+  const sheet = book.addWorksheet(sheetName, {
+    views: [{ state: 'frozen', ySplit: 1 }],
+    pageSetup: { paperSize: 9, orientation: 'landscape', fitToPage: true, fitToWidth: 1, fitToHeight: 0, printTitlesRow: '1:1' },
+  })
+  sheet.columns = columns.map(({ head, width, format }) => ({
+    header: head,
+    width,
+    // As text a cell stays what it says, whatever sign it begins with.
+    style: { numFmt: format ?? '@', alignment: { vertical: 'top', wrapText: width > 30 } },
+  }))
+  const head = sheet.getRow(1)
+  head.font = { bold: true }
+  head.alignment = { vertical: 'middle', horizontal: 'center' }
+  head.fill = { type: 'pattern', pattern: 'solid', fgColor: { argb: 'FFEDF2F0' } }
+  for (const row of rows) sheet.addRow(columns.map((column) => column.value(row)))
+  sheet.autoFilter = { from: { row: 1, column: 1 }, to: { row: 1, column: columns.length } }
+  const notes = book.addWorksheet('说明')
+  notes.getColumn(1).width = 90
+  for (const line of about) notes.addRow([line])
+  return Buffer.from(await book.xlsx.writeBuffer())
+}
+
+const source = '数据由平台上的记录自动汇总，不需要另行填写；更正请在原记录上办理。'
+
+/** What a ledger is written from, and how: read inside a transaction, written outside. */
+export interface Ledger<Row> {
+  name: string
+  read(ctx: Context, node: Node, year: number): Promise<readonly Row[]>
+  write(node: Node, year: number, rows: readonly Row[]): Promise<Buffer>
+}
+
+export const gatheringBook = (node: Node, year: number, rows: readonly Gathering[]): Promise<Buffer> =>
+  workbook('会议活动台账', gatheringColumns, rows, [`${node.name}　${year}年度会议活动台账`, `共 ${rows.length} 条`, source])
+
+export const dutyBook = (node: Node, year: number, rows: readonly Duty[]): Promise<Buffer> =>
+  workbook('应办事项台账', dutyColumns, rows, [`${node.name}　${year}年度应办事项台账`, `共 ${rows.length} 条`, source])
+
+export const gatheringLedger: Ledger<Gathering> = {
+  name: '会议活动台账',
+  async read(ctx, node, year) {
+    const rows: Gathering[] = []
+    for (const { id } of await gatheringsOf(ctx, node, year)) rows.push(await gatheringAt(ctx, node, id))
+    return rows
+  },
+  write: gatheringBook,
+}
+
+export const dutyLedger: Ledger<Duty> = { name: '应办事项台账', read: dutiesOf, write: dutyBook }
+
+/** One row for each organisation below: the year as a superior looks at it. */
+export const yearLedger: Ledger<BranchYear> = {
+  name: '各支部汇总表',
+  read: yearsBelow,
+  write: (node, year, rows) =>
+    workbook('年度汇总表', yearColumns, rows, [
+      `${node.name}　${year}年度各党组织应办事项汇总表`,
+      `共 ${rows.length} 个党组织，按隶属关系排列，不排名`,
+      source,
+    ]),
+}
+
+const passWords: Record<NonNullable<FloatingRow['passState']>, string> = {
+  ACTIVE: '有效',
+  SUSPENDED: '暂停',
+  REVOKED: '收回',
+  EXPIRED: '过期',
+  CLOSED: '办结',
+}
+
+/** A register in the columns in which a sheet is taken in again; `说明` says what may stand in them. */
+export function registerBook(
+  node: Node,
+  { words, about, fields, isPlace }: Register<Carried>,
+  rows: readonly RegisterEntry[],
+): Promise<Buffer> {
+  const asked = Object.entries(fields)
+  const columns: Column<RegisterEntry>[] = [
+    ...asked.map(([key, field]): Column<RegisterEntry> => {
+      const format = field.type === 'day' ? 'yyyy-mm-dd' : field.type === 'number' ? '0' : undefined
+      const value = ({ answers }: RegisterEntry) => cellOf(field, answers[key])
+      return { head: headOf(field), width: field.type === 'text' ? 28 : 16, value, ...(format === undefined ? {} : { format }) }
+    }),
+    ...(isPlace === true ? [] : [{ head: unitHead, width: 28, value: ({ organisationName }: RegisterEntry) => organisationName }]),
+    { head: untilHead, width: 12, format: 'yyyy-mm-dd', value: ({ until }) => dateOf(until) },
+    { head: versionHead, width: 16, format: '0', value: ({ version }) => version },
+  ]
+  const choices = asked.flatMap(([, field]) => {
+    const several = field.type === 'some of' ? '（可以写几个，用顿号隔开）' : ''
+    return field.options === undefined
+      ? []
+      : [
+          `${headOf(field)}${several}：${Object.values(field.options)
+            .map(({ zh }) => zh)
+            .join('、')}`,
+        ]
+  })
+  const how = '改好以后可以在“名册”里从 Excel 导入：同一单位里名称相同的是同一项。空着的所属单位就是导入的单位。'
+  return workbook(words.zh, columns, rows, [`${node.name}　${words.zh}`, about.zh, `共 ${rows.length} 项`, how, ...choices])
+}
+
+/** The list of floating members, out or in. */
+export const floatingList = (node: Node, name: string, rows: readonly FloatingRow[]): Promise<Buffer> =>
+  workbook(name, floatingColumns, rows, [`${node.name}　${name}`, `共 ${rows.length} 人`, source])

@@ -1,0 +1,94 @@
+/** 流动党员活动证 on A4, and the letters that take its place or follow it. */
+import { floatReasons } from '#contract/party-life/floating'
+import type { printCopy } from '#modules/party-life/floating'
+import { maskName, qrLevel } from '#pass'
+import type { Node } from '#platform'
+import { citationOf, daysFrom } from '#rules'
+import { fonts } from './fonts.ts'
+import { body, centred, note, Sheet, small } from './pdfDocument.ts'
+import { dayInWords } from './format.ts'
+
+type Printed = Awaited<ReturnType<typeof printCopy>>
+
+/** A code that a scanner reads at arm's length. */
+const codeSide = 196
+/** Twenty characters are large enough on less. */
+const letterSide = 84
+
+export async function writePass(
+  { copy, registration, pass }: Printed,
+  { home, issuer, origin }: { home: string; issuer: string; origin: string },
+  now: Date,
+  today: string,
+) {
+  const sheet = new Sheet(await fonts(), { title: '流动党员活动证', foot: `${home}　流动党员活动证`, at: now })
+  sheet.title('流动党员活动证')
+  sheet.table(
+    [110, 338],
+    [
+      [centred('姓名', true), { text: registration.name }],
+      [centred('所在党支部', true), { text: home }],
+      [centred('发证党组织', true), { text: issuer }],
+      [centred('有效期', true), { text: `至${dayInWords(pass.validUntil)}` }],
+      [centred('外出地点', true), { text: [registration.place, registration.unit].filter((part) => part !== '').join('，') }],
+    ],
+  )
+  sheet.gap(16)
+  sheet.code(copy.text, qrLevel(copy.text), codeSide)
+  sheet.gap(6)
+  sheet.centred(`二维码里只有“${maskName(registration.name)}”和支部名称，没有身份证号和电话。`, note)
+  sheet.gap(10)
+  sheet.paragraph('请持本证到流入地党组织报到，参加那里的组织生活；不在流入地表决、选举。党费交给组织关系所在支部。', small)
+  sheet.paragraph('核验时请同时看本人身份证件。返回后交验；遗失请立即告诉支部。', small)
+  sheet.gap(8)
+  sheet.paragraph(`核验办法：任何一部手机打开 ${origin}/verify，扫上面的码，没有网络也能核验。依据：${citationOf('FLOW-PASS')}`, note, 0)
+  sheet.gap(14)
+  sheet.right(`${issuer}　${dayInWords(today)}`, small)
+  return sheet.finish(1)
+}
+
+interface LetterOf {
+  name: string
+  home: Node
+  place: string
+  reason: (typeof floatReasons)[number]
+  from: string
+  until: string | null
+  /** Its number and day; undefined when it is printed before it has been written down, and numbered by hand. */
+  written: { number: string; on: string; code: string | null } | undefined
+}
+
+/** These are nobody's business on a letter. */
+const unsaid: readonly string[] = ['RETIREMENT_MOVE', 'OTHER']
+
+/** 党员证明信, to be signed and sealed by hand. */
+export async function writeLetter(
+  { name, home, place, reason, from, until, written }: LetterOf,
+  now: Date,
+  today: string,
+): Promise<Buffer> {
+  const day = written?.on ?? today
+  const days = until !== null && until >= day ? String(daysFrom(day, until)) : '　　'
+  const title = '党员证明信'
+  const sheet = new Sheet(await fonts(), { title, foot: `${home.name}　${title}`, at: now })
+  sheet.title(title)
+  sheet.right(written?.number ?? '第　　　号', small)
+  sheet.gap(10)
+  sheet.paragraph('　　　　　　　　党组织：', undefined, 0)
+  sheet.paragraph(
+    `${name}同志是中国共产党党员，组织关系在${home.name}。自${dayInWords(from)}起外出${unsaid.includes(reason) ? '' : floatReasons.words[reason].zh}${place === '' ? '' : `，地点是${place}`}${until === null ? '' : `，预计${dayInWords(until)}返回`}，请准予参加组织生活。`,
+  )
+  sheet.paragraph(`本信有效期${days}天。`)
+  sheet.gap(body.lead)
+  sheet.right(home.name)
+  sheet.right(`（盖章）${dayInWords(day)}`)
+  sheet.gap(20)
+  if (typeof written?.code === 'string') {
+    sheet.code(written.code, 'M', letterSide)
+    sheet.gap(12)
+    sheet.centred(`在流入地参加活动时出示：扫码或输入 ${written.code}，参加情况记回所在支部。`, note)
+    sheet.gap(10)
+  }
+  sheet.paragraph(`依据：${citationOf('FLOW-CERTIFICATE')}`, note, 0)
+  return sheet.finish(1)
+}

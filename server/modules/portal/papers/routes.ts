@@ -1,0 +1,212 @@
+import { getCatalogueBook } from '#contract/public-services/catalogue'
+import type { Operation } from '#contract/operation'
+import * as contract from '#contract/portal/papers'
+import { holds } from '#contract/roles'
+import { getMyLedgerPaper } from '#contract/party-life/study'
+import { findLetter, findRegistration, ownRegistration, printCopy, standing } from '#modules/party-life/floating'
+import { memberOf } from '#modules/directory/members'
+import { findNode, namesOf } from '#modules/directory/organisations'
+import {
+  type Call,
+  type Context,
+  DomainError,
+  done,
+  handle,
+  type Handled,
+  isWithinDay,
+  mustAgree,
+  type Node,
+  type Services,
+} from '#platform'
+import { listRegister, registerToRead } from '#modules/directory/registers'
+import { dayOf } from '#rules'
+import { latestOf } from '#modules/public-services/services'
+import { homeOf, myLedger, yearOf } from '#modules/party-life/study'
+import * as binding from './binding.ts'
+import { catalogueBook } from './catalogueBook.ts'
+import * as feeds from './feeds.ts'
+import { handlePaper } from './handlePaper.ts'
+import { excel, dutyLedger, floatingList, gatheringLedger, type Ledger, registerBook, yearLedger } from './ledgers.ts'
+import { writeLearning } from './learning.ts'
+import { writePaper } from './paper.ts'
+import { writeLetter, writePass } from './passPaper.ts'
+import { fileName } from './format.ts'
+import { all, floatingOf, gatheringAt } from './year.ts'
+
+const ledgerLimit = { atOnce: 2, mostWaiting: 20 }
+const feedLimit = { atOnce: 4, mostWaiting: 200 }
+
+/** Rows that one person may take away alone in a day, in however many files. Source: TRUST.md, sensitive acts. */
+const mostAlone = 1000
+
+/** The stations of the province and what they have. */
+const mostEntries = 50_000
+
+interface Export {
+  operation: Operation
+  node: Node
+  name: string
+  rows: number
+  query: Record<string, unknown>
+}
+
+/** @throws DomainError AGREEMENT_NEEDED */
+export async function agreedIfLarge(ctx: Context, services: Services, { operation, node, name, rows, query }: Export): Promise<void> {
+  if (isWithinDay(ctx, 'export', [operation.id, node.id, query], rows, mostAlone)) return
+  await mustAgree(ctx, services, {
+    operation,
+    needs: 'agree:export',
+    node,
+    about: { zh: `导出${node.name}的${name}，共${rows}条。`, en: `Export ${rows} rows of ${node.name}.` },
+    asked: { params: { organisationId: node.id }, query },
+    fetched: true,
+  })
+}
+
+type OfYear = Call<typeof contract.getGatheringLedger | typeof contract.getDutyLedger>
+
+/** A ledger of the year asked for, or of this year. An empty one was given too: none on record would say that it was not. */
+async function readLedger<Row>(
+  ctx: Context,
+  services: Services,
+  operation: Operation,
+  { node, query }: Pick<OfYear, 'node' | 'query'>,
+  ledger: Ledger<Row>,
+) {
+  const year = query.year ?? Number(dayOf(ctx.now).slice(0, 4))
+  const rows = await ledger.read(ctx, node, year)
+  const name = `${year}年度${ledger.name}`
+  await agreedIfLarge(ctx, services, { operation, node, name, rows: rows.length, query: { ...query, year } })
+  ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: Math.max(1, rows.length) })
+  return async () => ({ content: await ledger.write(node, year, rows), mediaType: excel, name: fileName([node.name, name], 'xlsx') })
+}
+
+/**
+ * What stands in a letter: who goes where, and under which number it was written.
+ * @throws DomainError NOT_FOUND for whoever is no member any more, or is back
+ */
+async function readLetter(ctx: Context, registration: Awaited<ReturnType<typeof findRegistration>>, mustBeWritten = false) {
+  const { id, county, memberId, homeId, name, place, reason, outOn, expectedBackOn, endedOn } = registration
+  const [home, member] = await Promise.all([findNode(ctx, homeId), memberOf(ctx, county, memberId)])
+  if (home === undefined || member?.attends !== true || endedOn !== null) throw new DomainError('NOT_FOUND')
+  ctx.audit({ operation: 'papers.getLetter', county: home.county, subjectId: id, rows: 1 })
+  const written = await findLetter(ctx, registration)
+  if (mustBeWritten && written === undefined) throw new DomainError('NOT_FOUND')
+  const letter = { home, name, place, reason, from: outOn, until: expectedBackOn, written }
+  return async () => ({
+    content: await writeLetter(letter, ctx.now, dayOf(ctx.now)),
+    name: fileName([home.name, name, '党员证明信'], 'pdf'),
+  })
+}
+
+export function routes(services: Services): Handled[] {
+  return [
+    handlePaper(contract.getPaper, async (ctx, { node, params, query, origin, caller: { post } }) => {
+      const gathering = await gatheringAt(ctx, node, params.gatheringId)
+      ctx.audit({ operation: 'papers.getPaper', county: node.county, subjectId: gathering.id, rows: Math.max(1, gathering.roster.length) })
+      const tellsReasons = post !== null && holds(post.role, 'write:gathering', post.node.id === node.id)
+      return () => writePaper(gathering, query.kind, { origin, tellsReasons }, ctx.now)
+    }),
+    handlePaper(
+      contract.getGatheringLedger,
+      (ctx, call) => readLedger(ctx, services, contract.getGatheringLedger, call, gatheringLedger),
+      ledgerLimit,
+    ),
+    handlePaper(
+      contract.getDutyLedger,
+      (ctx, call) =>
+        call.query.reach === 'own'
+          ? readLedger(ctx, services, contract.getDutyLedger, call, dutyLedger)
+          : readLedger(ctx, services, contract.getDutyLedger, call, yearLedger),
+      ledgerLimit,
+    ),
+    handlePaper(
+      contract.printPass,
+      async (ctx, { node, params, origin }) => {
+        const printed = await printCopy(ctx, services.secrets, node, params.registrationId, params.copyId, origin)
+        const names = await namesOf(ctx, [printed.pass.homeId, printed.pass.issuerId])
+        const [home, issuer] = [names.get(printed.pass.homeId) ?? '', names.get(printed.pass.issuerId) ?? '']
+        return async () => ({
+          content: await writePass(printed, { home, issuer, origin }, ctx.now, dayOf(ctx.now)),
+          name: fileName([home, printed.registration.name, '流动党员活动证'], 'pdf'),
+        })
+      },
+      undefined,
+      standing,
+    ),
+    handlePaper(
+      contract.getLetter,
+      async (ctx, { node, params }) => readLetter(ctx, await findRegistration(ctx, node, params.registrationId)),
+      undefined,
+      standing,
+    ),
+    handlePaper(contract.getMyLetter, async (ctx) => {
+      const own = await ownRegistration(ctx)
+      if (own === undefined) throw new DomainError('NOT_FOUND')
+      return readLetter(ctx, own, true)
+    }),
+    handlePaper(getMyLedgerPaper, async (ctx, { query }) => {
+      const ledger = await myLedger(ctx, services, yearOf(ctx, query.year))
+      const about = { name: ctx.account.name, home: homeOf(ctx), today: dayOf(ctx.now) }
+      return async () => ({ content: await writeLearning(ledger, about) })
+    }),
+    handlePaper(
+      contract.getFloatingList,
+      async (ctx, { node, query }) => {
+        const name = query.side === 'OUT' ? '流出党员名册' : '流入党员名册'
+        const rows = await floatingOf(ctx, node, query.side)
+        await agreedIfLarge(ctx, services, { operation: contract.getFloatingList, node, name, rows: rows.length, query })
+        ctx.audit({ operation: 'papers.getFloatingList', county: node.county, subjectId: node.id, rows: Math.max(1, rows.length) })
+        return async () => ({ content: await floatingList(node, name, rows), mediaType: excel, name: fileName([node.name, name], 'xlsx') })
+      },
+      ledgerLimit,
+    ),
+    handlePaper(
+      contract.getRegisterBook,
+      async (ctx, { node, params }) => {
+        const { place, register } = await registerToRead(ctx, node, params.register)
+        const rows = await all(
+          (cursor) => listRegister(ctx, place, register.code, { limit: 2000, ended: 'yes', ...cursor }),
+          () => true,
+          mostEntries,
+        )
+        ctx.audit({ operation: 'papers.getRegisterBook', county: node.county, subjectId: null, rows: Math.max(1, rows.length) })
+        const name = fileName([node.name, register.words.zh], 'xlsx')
+        return async () => ({ content: await registerBook(node, register, rows), mediaType: excel, name })
+      },
+      ledgerLimit,
+    ),
+    handlePaper(
+      getCatalogueBook,
+      (ctx, { query }) => {
+        const today = dayOf(ctx.now)
+        const [items, name] = [latestOf(query, today, services.demo), fileName(['事项目录', today], 'xlsx')]
+        return Promise.resolve(async () => ({ content: await catalogueBook(items, today), mediaType: excel, name }))
+      },
+      ledgerLimit,
+    ),
+    handle(contract.putYearbook, (ctx, { node, params, body, origin }) => binding.ask(ctx, node, params.yearbookId, body, origin)),
+    handle(contract.listYearbooks, async (ctx, { node }) => ({ items: await binding.list(ctx, node) })),
+    handle(contract.getYearbookFile, async (ctx, { node, params, answer }) => {
+      const { fileId, name } = await binding.take(ctx, node, params.yearbookId)
+      answer.kept(await services.files.openHeld(ctx, fileId), name)
+      ctx.audit({ operation: 'papers.getYearbookFile', county: node.county, subjectId: node.id, rows: 1 })
+      return undefined
+    }),
+    handle(contract.dropYearbook, (ctx, { node, params }) => done(binding.drop(ctx, node, params.yearbookId))),
+    handle(contract.putFeed, async (ctx, { params, body, origin }) => ({
+      ...(await feeds.put(ctx, services, params.feedId, body)),
+      url: `${origin}/feeds/${body.token}.ics`,
+    })),
+    handle(contract.listFeeds, async (ctx) => ({ items: await feeds.list(ctx) })),
+    handle(contract.revokeFeed, (ctx, { params }) => done(feeds.revoke(ctx, params.feedId))),
+    handle(
+      contract.readFeed,
+      async (ctx, { params, answer }) => {
+        answer.bytes(Buffer.from(await feeds.read(ctx, services, params.token)), 'text/calendar; charset=utf-8')
+        return undefined
+      },
+      feedLimit,
+    ),
+  ]
+}

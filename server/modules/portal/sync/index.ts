@@ -1,0 +1,13 @@
+/** Working without a network: acts and their receipts, and what two people changed at once. */
+import type { Module } from '#platform'
+import { changes } from './changes.ts'
+import { followOrganisations } from './projections.ts'
+import { routes } from './routes.ts'
+import { tables } from './tables.ts'
+
+export const sync: Module = {
+  name: 'sync',
+  tables,
+  handlers: routes,
+  projections: [followOrganisations, changes],
+}

@@ -1,0 +1,138 @@
+/**
+ * Delivers a package: what it holds is done in the name of its author, by whomever it was carried, and the platform signs a receipt to be
+ * carried back. Everything in one transaction; delivered again it is found, and nothing is done.
+ */
+import { createHash } from 'node:crypto'
+import { CompactSign } from 'jose'
+import type { z } from 'zod'
+import { type Delivered, type ReceiptContent, receiptType } from '#contract/portal/packages'
+import {
+  type Account,
+  cannot,
+  type Context,
+  DomainError,
+  insert,
+  type Secrets,
+  sentAgain,
+  type Services,
+  sql,
+  type Within,
+} from '#platform'
+import { executeAct } from './commands.ts'
+import type { Device } from './packageKeys.ts'
+import { type Opened, openFile, openPackage } from './packageOpen.ts'
+
+type Receipt = z.output<typeof ReceiptContent>
+
+/** @throws DomainError those of `openPackage`, PACKAGE_SESSION_ENDED, ID_TAKEN, INVALID when the address names another package */
+export async function deliver(
+  ctx: Context,
+  services: Services,
+  packageId: string,
+  sealed: string,
+  keptAt?: string,
+): Promise<z.output<typeof Delivered>> {
+  const opened = await openPackage(ctx, services.secrets, sealed)
+  if (opened.content.packageId !== packageId) {
+    throw new DomainError('INVALID', { fields: [{ path: 'path.packageId', message: anotherId }] })
+  }
+  const before = await stored(ctx, opened)
+  if (before === undefined) refuseEnded(ctx, opened.device, keptAt)
+  const receipt = before ?? (await take(ctx, services, opened))
+  const { refused } = await ctx.get(sql<{ refused: number }>`
+    select count(*)::int as refused from sync.act
+    where account_id = ${opened.content.accountId} and id = any(${receipt.actIds}::uuid[]) and outcome = 'REFUSED'`)
+  return {
+    packageId,
+    refused,
+    receivedAt: receipt.receivedAt,
+    acts: receipt.actIds.length,
+    repeated: before !== undefined,
+    receipt: await sign(services.secrets, receipt),
+  }
+}
+
+/** Keeps a file as its author's; delivered again, or sent by the author too, it is one. @throws DomainError those of `deliver` and of `Files` */
+export async function deliverFile(
+  within: Within,
+  { secrets, files }: Services,
+  id: string,
+  sealed: unknown,
+  keptAt?: string,
+): Promise<void> {
+  const { fileId, name, bytes, device } = await openFile(within, secrets, Buffer.isBuffer(sealed) ? sealed.toString('latin1') : '')
+  if (fileId !== id) throw new DomainError('INVALID', { fields: [{ path: 'path.fileId', message: anotherId }] })
+  const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
+  const isThere = await within(async (ctx) => {
+    const found = await files.find(ctx, id, sent, device.accountId)
+    if (found === undefined) refuseEnded(ctx, device, keptAt)
+    return found !== undefined
+  })
+  if (isThere) return
+  const prepared = await files.prepare(bytes)
+  await within((ctx) => files.put(ctx, id, name, prepared, device.accountId))
+}
+
+const anotherId = '网址里的编号和包裹上的不一致，请重新读取包裹 / the address names another package; read it again'
+
+/** The receipt of a package that was delivered before. @throws DomainError ID_TAKEN when that one held something else */
+async function stored(ctx: Context, { content: { packageId, accountId }, hash }: Opened): Promise<Receipt | undefined> {
+  const before = await ctx.find(sql<Receipt & { hash: Buffer }>`
+    select id as "packageId", received_at, act_ids, content_hash as hash
+    from sync.package where account_id = ${accountId} and id = ${packageId}`)
+  const known = sentAgain(before, {}, { hash })
+  return known && { packageId, receivedAt: known.receivedAt, actIds: known.actIds }
+}
+
+async function take(ctx: Context, services: Services, { content, hash, device }: Opened): Promise<Receipt> {
+  const { packageId, accountId, acts } = content
+  const posts = await services.identity.posts(ctx, accountId)
+  const { name, subjectId, personId, sessionId } = device
+  const author: Account = { id: accountId, name, subjectId, personId, sessionId, provenAt: null, posts }
+  const actIds: string[] = []
+  // One after the other, in the order in which they were done.
+  for (const { id, ...act } of [...acts].sort((a, b) => a.seq - b.seq)) {
+    if (await isTaken(executeAct(services, ctx, author, id, act, ctx.caller.language))) actIds.push(id)
+  }
+  const receivedAt = ctx.now.toISOString()
+  // Two carriers at once: the second collides here, is done again and finds what the first brought.
+  const carried = { contentHash: hash, sessionId, carriedBy: ctx.account.id, madeAt: content.madeAt, receivedAt, actIds }
+  await ctx.query(insert('sync.package', { accountId, id: packageId, ...carried }))
+  const node = posts[0]?.node ?? ctx.caller.post?.node
+  if (node !== undefined) {
+    const { county, id: nodeId, path } = node
+    ctx.emit({ type: 'sync.package.delivered', county, nodeId, path, subjectId: packageId, data: { accountId, acts: actIds.length } })
+    ctx.audit({ operation: 'packages.putPackage', county, subjectId: device.subjectId, rows: actIds.length })
+  }
+  return { packageId, receivedAt, actIds }
+}
+
+/** An act whose id stands for something else has no receipt: its device is told when it sends the act itself. The others go on. */
+async function isTaken(done: Promise<unknown>): Promise<boolean> {
+  try {
+    await done
+    return true
+  } catch (error) {
+    if (error instanceof DomainError && error.code === 'ID_TAKEN') return false
+    throw error
+  }
+}
+
+function sign(secrets: Secrets, receipt: Receipt): Promise<string> {
+  const [pair] = secrets.receipts
+  if (pair === undefined) throw new Error('no pair for receipts')
+  return new CompactSign(Buffer.from(JSON.stringify(receipt)))
+    .setProtectedHeader({ alg: 'ES256', kid: pair.publicKey.kid, typ: receiptType })
+    .sign(pair.privateKey)
+}
+
+/** A thief can sign any date, so the device's is not asked. Since when it was kept only its author may say, signed in anew. */
+function refuseEnded(ctx: Context, { accountId, endsAt }: Device, keptAt: string | undefined): void {
+  const signedBy = keptAt !== undefined && accountId === ctx.account.id ? new Date(keptAt) : ctx.now
+  if (Math.min(signedBy.getTime(), ctx.now.getTime()) < Date.parse(endsAt)) return
+  throw cannot(
+    'PACKAGE_SESSION_ENDED',
+    '打包的手机已退出登录，或被本人撤销，包裹里的事一件也没有办。请本人重新登录：事都还在手机里，联网后会自己发出，也可以重新打包。',
+    'The phone that packed this was signed out or revoked; nothing in it was done. Its author should sign in again: everything is still on the phone, and will be sent or can be packed again.',
+  )
+}

@@ -1,0 +1,73 @@
+/** Keys of the hand-over: the platform's own, and those of devices, each counting as long as the session it was registered in. */
+import { createPublicKey } from 'node:crypto'
+import { calculateJwkThumbprint, type JWK } from 'jose'
+import type * as contract from '#contract/portal/packages'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { attempt, type Context, DomainError, mustBeFresh, type Secrets, sql, trustedKeys, trustKey } from '#platform'
+
+/** What these keys are trusted for, as the ledger names it. */
+const purpose = 'sync.device'
+
+export function platformKeys({ packages, receipts }: Secrets): ReturnsOf<typeof contract.getPackageKeys> {
+  const [seal] = packages
+  if (seal === undefined) throw new Error('no pair for packages')
+  return { seal: seal.publicKey, receipts: receipts.map((pair) => pair.publicKey) }
+}
+
+const malformed = '这把公钥不在 P-256 曲线上，请重新生成后再登记 / not a point of P-256; make a new key and register that'
+
+/** @throws DomainError INVALID when the coordinates are no point of the curve, ID_TAKEN when another session holds this key, PROOF_NEEDED for a second one */
+export async function putDeviceKey(
+  ctx: Context,
+  secrets: Secrets,
+  key: BodyOf<typeof contract.putDeviceKey>,
+): Promise<ReturnsOf<typeof contract.putDeviceKey>> {
+  const { id: accountId, sessionId } = ctx.account
+  try {
+    createPublicKey({ key, format: 'jwk' })
+  } catch {
+    throw new DomainError('INVALID', { fields: [{ path: 'body.x', message: malformed }] })
+  }
+  await attempt(ctx, 'device-key', secrets.passing('device-key', accountId), 30, 86_400)
+  const keyId = await calculateJwkThumbprint(key)
+  // The key comes with the sign-in. Later it would speak for its owner from anywhere, so it asks who is there.
+  const known = await trustedKeys(ctx, purpose, sql`k.holder_id = ${sessionId} and k.kid = ${keyId}`)
+  if (known.length === 0) mustBeFresh(ctx.account)
+  const { expiresAt } = await ctx.get(sql<{ expiresAt: string }>`
+    select expires_at from platform.session where id = ${sessionId}`)
+  const { kty, crv, x, y } = key
+  await trustKey(ctx, {
+    purpose,
+    kid: keyId,
+    holderId: sessionId,
+    name: '',
+    area: '',
+    key: { kty, crv, x, y },
+    from: ctx.now.toISOString(),
+    until: expiresAt,
+  })
+  const [held] = await trustedKeys(ctx, purpose, sql`k.kid = ${keyId}`)
+  if (held?.holderId !== sessionId) throw new DomainError('ID_TAKEN')
+  return { keyId, sessionId }
+}
+
+export interface Device {
+  accountId: string
+  key: JWK
+  name: string
+  subjectId: string | null
+  personId: string | null
+  sessionId: string
+  /** When the session is signed out, revoked or runs out, or the account is closed: what the device signs from then on does not count. */
+  endsAt: string
+}
+
+export async function findDevice(ctx: Context, keyId: string): Promise<Device | undefined> {
+  const [trusted] = await trustedKeys(ctx, purpose, sql`k.kid = ${keyId}`)
+  if (trusted === undefined) return undefined
+  const whose = await ctx.find(sql<Omit<Device, 'key'>>`
+    select s.account_id, s.id as "sessionId", a.name, a.subject_id, a.person_id,
+      least(s.revoked_at, s.expires_at, a.closed_at, ${trusted.until}::timestamptz, ${trusted.withdrawnAsOf}::timestamptz) as ends_at
+    from platform.session s join platform.account a on a.id = s.account_id where s.id = ${trusted.holderId}`)
+  return whose && { ...whose, key: trusted.key }
+}

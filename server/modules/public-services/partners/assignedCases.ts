@@ -1,0 +1,117 @@
+/** Cases of service items in a department's own system: it reads what was applied for, so that nobody types it again, and sends back what its people have done. */
+import { itsKind, move, present, readWhole, refuse, refuseAmiss, type Whole } from '#modules/core/cases'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import * as contract from '#contract/public-services/partners'
+import { holds } from '#contract/roles'
+import { cannot, type Context, DomainError, inNameOf, isId, pageOf, type Services, sql, wrongCursor } from '#platform'
+import { filesIn, list } from '#procedures'
+import { dayOf } from '#rules'
+import { type Partner, partnerOf } from './partners.ts'
+
+type Keys = Pick<Services, 'secrets'>
+
+const sidesOf = ({ agencyId }: Partner, { offices }: Whole) => [...offices].flatMap(([side, { id }]) => (id === agencyId ? [side] : []))
+
+/** SQL: the turn `t` is one that a system takes. What was handed up for being late, and looking on, are for people. */
+export const isTaken = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
+
+const renewKey = () =>
+  cannot('NOT_ALLOWED', '请本单位现任负责人换一个新密钥，再办理办件。', 'For cases, have the key renewed by a present head of this agency.')
+
+/** The department's system that calls. Whoever was shown its key must head the agency today. @throws DomainError KEY_REFUSED, NOT_ALLOWED */
+async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>): Promise<Partner> {
+  const partner = await partnerOf(ctx, undefined, 'DEPARTMENT')
+  const posts = partner.keyedBy === null ? undefined : await identity.posts(ctx, partner.keyedBy)
+  if (posts?.some(({ role, node }) => node.id === partner.agencyId && holds(role, 'decide:case', true)) === false) throw renewKey()
+  return partner
+}
+
+/**
+ * The work sees this one case, and the applicant sees that the system looked.
+ * @throws DomainError KEY_REFUSED, NOT_ALLOWED, NOT_FOUND
+ */
+export async function withGivenCase<T>(
+  ctx: Context,
+  keys: Keys & Pick<Services, 'identity'>,
+  caseId: string,
+  does: 'read' | 'move',
+  work: (part: Context, whole: Whole, partner: Partner) => Promise<T>,
+): Promise<T> {
+  const partner = await systemOf(ctx, keys)
+  return ctx.as({ ...inNameOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
+    const which = sql`k.id = ${caseId} and ${itsKind} = 'service'
+      and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${partner.agencyId} and ${isTaken})`
+    const whole = await readWhole(part, keys, which, does === 'move')
+    const { id: operation } = does === 'move' ? contract.moveGivenCase : contract.getGivenCase
+    part.audit({ operation, county: whole.county, subjectId: whole.applicantId, rows: 1 })
+    return work(part, whole, partner)
+  })
+}
+
+export async function listGivenCases(ctx: Context, services: Services, { cursor, limit }: QueryOf<typeof contract.listGivenCases>) {
+  const { agencyId } = await systemOf(ctx, services)
+  if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
+  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listGivenCases>['items'][number] & { key: string }>`
+    select distinct k.id, k.number, k.procedure, k.state, k.entries, k.id::text as key
+    from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
+    where t.node_id = ${agencyId} and t.done_on is null and ${isTaken} and ${itsKind} = 'service' and ${cursor === undefined ? sql`true` : sql`k.id > ${cursor}`}
+    order by k.id limit ${limit + 1}`)
+  const { items, next } = pageOf(rows, limit)
+  return { items, next: next === null ? null : (items.at(-1)?.id ?? null) }
+}
+
+export async function getGivenCase(ctx: Context, whole: Whole, partner: Partner): Promise<ReturnsOf<typeof contract.getGivenCase>> {
+  const { id, number, procedure, version, state, waitsFor, steps } = await present(ctx, whole, {
+    own: false,
+    sides: sidesOf(partner, whole),
+  })
+  return {
+    id,
+    number,
+    procedure,
+    version,
+    state,
+    areaCode: whole.areaCode,
+    due: waitsFor.find(({ yours }) => yours)?.due ?? null,
+    entries: whole.rows.length,
+    answers: whole.life.answers,
+    steps: steps.flatMap(({ step, form }) => (whole.defined.steps[step]?.recuses === true ? [] : [{ step, form }])),
+  }
+}
+
+export const hasFile = ({ rows }: Whole, fileId: string): boolean =>
+  rows.flatMap(({ answers }) => filesIn(answers)).some((file) => file.fileId === fileId)
+
+/** Whoever has the key can act by it, so it can do nothing that they could not do at their desk, and what it does is their hand. @throws DomainError NOT_ALLOWED */
+async function holderOf(ctx: Context, { keyedBy }: Partner) {
+  const holder = await ctx.find(sql<{ id: string; name: string; personId: string | null; subjectId: string | null }>`
+    select id, name, person_id, subject_id from platform.account where id = ${keyedBy}`)
+  if (holder !== undefined) return holder
+  throw renewKey()
+}
+
+/** Once for each `entryId`, by the same rules as at a desk. @throws DomainError WRONG_STATE, SAME_PERSON, STALE_VERSION, INVALID, ID_TAKEN */
+export async function moveGivenCase(
+  ctx: Context,
+  keys: Services,
+  whole: Whole,
+  partner: Partner,
+  entryId: string,
+  { step, answers, official, seen }: BodyOf<typeof contract.moveGivenCase>,
+): Promise<void> {
+  const { defined, rows, life } = whole
+  const before = rows.find(({ id }) => id === entryId)
+  if (before?.step === step && before.nodeId === partner.agencyId) return
+  if (before !== undefined) throw new DomainError('ID_TAKEN')
+  const { by = [], form = '', notWhoDid = [], recuses } = Object.hasOwn(defined.steps, step) ? (defined.steps[step] ?? {}) : {}
+  const side = (recuses === true ? undefined : list(by).find((one) => sidesOf(partner, whole).includes(one))) ?? ''
+  const holder = await holderOf(ctx, partner)
+  await ctx.as({ ...inNameOf(holder), record: whole.id }, (part) => refuse(part, whole, { step, side }))
+  if (seen !== rows.length) throw new DomainError('STALE_VERSION')
+  if (rows.some((row) => notWhoDid.includes(row.step) && row.answers['official'] === official))
+    throw new DomainError('SAME_PERSON', {
+      sentence: { zh: '审查和决定须由不同的人办理。', en: 'Whoever examined it does not decide it.' },
+    })
+  refuseAmiss(defined, side, defined.forms[form] ?? {}, answers, dayOf(ctx.now), life.answers)
+  await move(ctx, keys, whole, { entryId, step, side, nodeId: partner.agencyId, answers, brought: { official }, handOf: holder.id })
+}

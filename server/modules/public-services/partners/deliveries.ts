@@ -1,0 +1,93 @@
+/** What partners are to hear: written down first, and sent by webhooks.ts. Neither file knows what the news is about. */
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/public-services/partners'
+import { holds } from '#contract/roles'
+import { addJob, comesAfter, type Context, insert, type Job, keyOfMoment, type Node, pageOf, sql, type TasksOf } from '#platform'
+
+export interface Delivery {
+  /** Of the partner. */
+  county: string
+  id: string
+  partnerId: string
+  type: (typeof contract.deliveryTypes)[number]
+  subject: string
+  /** Ids and codes only: it is kept in clear, and outlives an erased case. */
+  data: Record<string, unknown>
+  madeAt: string
+}
+
+/** SQL: the partner `p` is not revoked, and its agency not closed. */
+export const isInUse = sql`(p.key_hash is not null and exists (select from agencies.agency g where g.id = p.agency_id and g.closed_on is null))`
+/** SQL: does it get deliveries? */
+export const listens = sql`(${isInUse} and p.webhook <> '')`
+
+const wake = (ctx: Context) => addJob(ctx, 'partners.deliver', {}, { key: 'partners.deliver' })
+
+/** Once for each id. */
+export async function putDeliveries(ctx: Context, deliveries: readonly Delivery[]): Promise<void> {
+  if (deliveries.length === 0) return
+  const rows = deliveries.map((one) => ({ ...one, nextAt: ctx.now }))
+  await ctx.query(sql`${insert('partners.delivery', rows)} on conflict do nothing`)
+  await wake(ctx)
+}
+
+const isFor = (node: Node, partnerId: string) =>
+  sql`county = ${node.county} and partner_id = (select p.id from partners.partner p where p.id = ${partnerId} and p.agency_id = ${node.id})`
+
+export async function listDeliveries(
+  ctx: Context,
+  node: Node,
+  partnerId: string,
+  { state, cursor, limit }: QueryOf<typeof contract.listDeliveries>,
+) {
+  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listDeliveries>['items'][number] & { key: string }>`
+    select id, type, subject, made_at, state, attempts, failure, status, ${keyOfMoment(sql`made_at`)} as key from partners.delivery
+    where ${isFor(node, partnerId)} and ${state === undefined ? sql`true` : sql`state = ${state}`}
+      and ${comesAfter(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
+  return pageOf(rows, limit)
+}
+
+/** One delivery, or all that have not arrived: now, under the same ids, with all attempts anew. */
+export async function replay(ctx: Context, node: Node, partnerId: string, id?: string): Promise<{ count: number }> {
+  const { length: count } = await ctx.query(sql`
+    update partners.delivery set state = 'WAITING', attempts = 0, failure = null, status = null, next_at = ${ctx.now}
+    where ${isFor(node, partnerId)} and ${id === undefined ? sql`state <> 'DELIVERED'` : sql`id = ${id}`} returning id`)
+  await wake(ctx)
+  ctx.happened('partners.delivery.replayed', node, partnerId, { rows: count })
+  return { count }
+}
+
+/** Dead letters wait for the head who can send them again. */
+export const toReplay: TasksOf = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'change:agency', true)) return []
+  const dead = await ctx.query(sql<{ id: string; name: string; count: number }>`
+    select p.id, p.name, count(*)::int from partners.partner p join partners.delivery d on d.county = ${post.node.county} and d.partner_id = p.id and d.state = 'DEAD'
+    where p.agency_id = ${post.node.id} and ${listens} group by 1, 2`)
+  return dead.map(({ id, name, count }) => ({
+    key: id,
+    kind: 'partners.dead',
+    title: { zh: `${count}条消息没有送到${name}`, en: `${count} messages have not reached ${name}` },
+    note: { zh: '已不再自动重发。对方恢复后，请重发。', en: 'They are no longer tried. Send them again once it is back.' },
+    act: { zh: '去重发', en: 'Send again' },
+    href: '/console/partners',
+    postId: post.id,
+    since: null,
+    due: null,
+  }))
+}
+
+const keptDays = 30
+const mostForgotten = 5000
+
+/** Every night at 03:25, Asia/Shanghai. What has not arrived stays. */
+export const forgetOld: Job = {
+  name: 'partners.forgetOld',
+  cron: '25 19 * * *',
+  async work(ctx) {
+    const gone = await ctx.query(sql`
+      delete from partners.delivery where (county, id) in (
+        select county, id from partners.delivery where state = 'DELIVERED' and next_at < platform.today() - ${keptDays}::int limit ${mostForgotten}) returning id`)
+    return gone.length === mostForgotten ? 'again' : undefined
+  },
+}

@@ -1,0 +1,119 @@
+/** What is public of reports, to take away: CSV, GeoJSON, their dictionary, and RSS. */
+import { setImmediate as others } from 'node:timers/promises'
+import { stringify } from 'csv-stringify/sync'
+import { actsAsCounty } from '#modules/directory/areas'
+import { numberInParts } from '#contract/core/cases'
+import * as contract from '#contract/public-services/partners'
+import { handle, type Handled, sql } from '#platform'
+import { findProcedure } from '#procedures/definitions'
+import { categories, categoryOf } from '#procedures/reports'
+import { isOfMonth, isShownIn, type PublicReport, readPublic } from '#modules/public-services/reports'
+import { startOf } from './open311Public.ts'
+import { xmlOf } from './xml.ts'
+
+/** Far more than a county has in a month. */
+const mostRows = 100_000
+const mostInFeed = 50
+
+/** The files and their dictionary are made from this one list. */
+const columns: [name: string, of: (one: PublicReport) => unknown, zh: string, en: string][] = [
+  [
+    'number',
+    (r) => numberInParts(r.number),
+    '编号；不含不予受理、转走、重复和撤回的',
+    'Its number; none that was refused, sent elsewhere, joined or withdrawn',
+  ],
+  ['made_on', (r) => r.madeOn, '反映日期，北京时间', 'The day it was reported, Asia/Shanghai'],
+  ['category', (r) => r.category, '类别代码', 'Code of its category'],
+  ['category_name', (r) => categoryOf(r.category).words.zh, '类别', 'Its category in Chinese'],
+  ['state', (r) => r.state, '下载时的状态代码', 'Code of its state at the download'],
+  ['is_open', (r) => Number(r.isOpen), '1：在办；0：已结案', '1: open; 0: closed'],
+  [
+    'area',
+    (r) => r.areaName,
+    '村（社区）；不足5件的村只写乡镇',
+    'Village or community; the township for a village with under five reports',
+  ],
+  ['east', (r) => r.spot?.[0] ?? null, '东经，约200米精度，仅城镇社区', 'Degrees east, to about 200 metres, in towns only'],
+  ['north', (r) => r.spot?.[1] ?? null, '北纬，精度同上', 'Degrees north, likewise'],
+  ['unit', (r) => r.unitName, '承办单位，可能为空', 'The unit that has it; may be empty'],
+  ['others', (r) => r.others, '“我也遇到”的次数', 'How many said “me too”'],
+  ['summary', (r) => r.summary, '受理中心审核后公开的文字', 'Words that the centre has read and published'],
+]
+
+const csvType = 'text/csv; charset=utf-8'
+/** Excel needs the byte order mark to read Chinese. */
+const csvOf = (header: string[], rows: object[], isFirst = true) =>
+  Buffer.from(
+    stringify(rows, {
+      columns: header,
+      header: isFirst,
+      bom: isFirst,
+      escape_formulas: true,
+      record_delimiter: 'windows',
+      quoted_match: /[\r\n;\t]/,
+    }),
+  )
+
+const names = columns.map(([name]) => name)
+const cellsOf = (one: PublicReport) => Object.fromEntries(columns.map(([name, of]) => [name, of(one)]))
+const featureOf = (one: PublicReport) => ({
+  type: 'Feature',
+  geometry: one.spot && { type: 'Point', coordinates: one.spot },
+  properties: cellsOf(one),
+})
+
+/** Readers take the description for HTML, so it is escaped once more. */
+const itemOf = (one: PublicReport, link: string, language: 'zh' | 'en') => ({
+  title: [categoryOf(one.category).words[language], one.areaName, one.stateWords[language]].join(' · '),
+  link: `${link}#${one.id}`,
+  description: one.summary.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
+  guid: { '@_isPermaLink': 'false', '#text': `urn:uuid:${one.id}` },
+  pubDate: new Date(startOf(one.madeOn)).toUTCString(),
+})
+
+/** A large county's month takes half a second to write: other requests are answered in between. */
+async function inPortions<T>(rows: readonly PublicReport[], write: (some: PublicReport[]) => T): Promise<T[]> {
+  const written: T[] = []
+  for (let n = 0; n < rows.length; n += 100) written.push(await others(write(rows.slice(n, n + 100))))
+  return written
+}
+
+export const openData: Handled[] = [
+  handle(
+    contract.getOpenData,
+    async (ctx, { params: { county, month, ending }, answer }) => {
+      await ctx.get(sql`select from areas.area where code = ${`${county}000000`} and ${actsAsCounty('area')}`)
+      const rows = await readPublic(ctx, sql`r.county = ${county} and ${isOfMonth(ctx, month)}`, mostRows)
+      const name = `reports-${county}-${month}.${ending}`
+      if (ending === 'csv')
+        return answer.bytes(
+          Buffer.concat([csvOf(names, []), ...(await inPortions(rows, (some) => csvOf(names, some.map(cellsOf), false)))]),
+          csvType,
+          name,
+        )
+      const features = await inPortions(rows, (some) => some.map((one) => JSON.stringify(featureOf(one))).join())
+      answer.bytes(Buffer.from(`{"type":"FeatureCollection","features":[${features.join()}]}`), 'application/geo+json', name)
+    },
+    { atOnce: 1, mostWaiting: 50 },
+  ),
+  handle(contract.getOpenDictionary, async (_ctx, { answer }) => {
+    const rows = [
+      ...columns.map(([column, , zh, en]) => ({ column, zh, en })),
+      ...categories.map(({ code, words }) => ({ column: 'category', code, ...words })),
+      ...Object.entries(findProcedure('report')?.states ?? {}).map(([code, { words }]) => ({ column: 'state', code, ...words })),
+    ]
+    answer.bytes(csvOf(['column', 'code', 'zh', 'en'], rows), csvType, 'reports-dictionary.csv')
+  }),
+  handle(contract.getReportFeed, async (ctx, { params: { code }, origin, answer, caller: { language } }) => {
+    const { name } = await ctx.get(sql<{ name: string }>`
+      select short_name as name from areas.area where code = ${code} and level in ('COUNTY', 'TOWNSHIP', 'VILLAGE')`)
+    const [title, link] = [
+      { zh: `${name}的随手拍`, en: `Reports in ${name}` }[language],
+      `${origin}/nearby?area=${code}&name=${encodeURIComponent(name)}`,
+    ]
+    const item = (await readPublic(ctx, isShownIn(code), mostInFeed)).map((one) => itemOf(one, link, language))
+    const rss = { '@_version': '2.0', channel: { title, link, description: title, language, item } }
+    answer.bytes(Buffer.from(xmlOf({ rss })), 'application/rss+xml; charset=utf-8')
+  }),
+]

@@ -1,0 +1,407 @@
+/** Given 楚雄市 with an app, the hotline and the systems of two departments, which listen on a real server. */
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { createServer, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { text } from 'node:stream/consumers'
+import { XMLParser } from 'fast-xml-parser'
+import { Webhook } from 'standardwebhooks'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { publishReport } from '#contract/public-services/dispatch'
+import type { BodyIn } from '#contract/operation'
+import * as contract from '#contract/public-services/partners'
+import { putReport } from '#contract/public-services/reports'
+import { listMyTasks } from '#contract/portal/tasks'
+import { onServer, type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { rebuild, setClock, sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { tablesWith } from '../../../test/leakMarkers.ts'
+import { genericClient } from '../../../test/georeport/client.ts'
+import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { asReport, city, community, drawGrid, photoOf, report, sendFile, township } from '../../../test/reporting.ts'
+import { announceReports } from './announce.ts'
+
+type Values = Record<string, string>
+type System = Awaited<ReturnType<typeof register>>
+let place: OpenTestHouse, anybody: Person, ours: string, theirs: string
+let centre: Desk, urban: Desk
+let app: System, hotline: System, cleaners: System, builders: System
+
+const [county, today] = [city.slice(0, 6), addDays(dayOf(new Date()), 1)]
+const reporter = { name: '金丝雀', phone: '13987650001' }
+const signed = `垃圾没人收，${reporter.name} ${reporter.phone}`
+const [log, outputs]: [string[], string[]] = [[], []]
+const heard: { path: string; headers: Values; body: string }[] = []
+const behaves = new Map<string, (answer: ServerResponse) => unknown>()
+const server = createServer((request, answer) => {
+  const path = request.url ?? ''
+  void text(request).then((body) => {
+    heard.push({ path, headers: request.headers as Values, body })
+    return behaves.get(path)?.(answer) ?? answer.end()
+  })
+})
+
+async function register({ person: head, organisationId: agencyId }: Desk, kind: 'APP' | 'HOTLINE' | 'DEPARTMENT', path: string) {
+  const [params, body] = [
+    { agencyId, partnerId: randomUUID() },
+    { name: path, kind, webhook: theirs + path },
+  ]
+  const { key: secret = '', signingSecret = '' } = (await head.call(contract.putPartner, { params, body })).keys ?? {}
+  const about = (number: string) => heard.filter((one) => one.path === path && one.body.includes(number))
+  return {
+    head,
+    params,
+    body,
+    secret,
+    signingSecret,
+    about,
+    events: (number: string) => about(number).map((one) => new Webhook(signingSecret).verify(one.body, one.headers) as Values),
+    deliveries: async (state: 'WAITING' | 'DEAD') => (await head.call(contract.listDeliveries, { params, query: { state } })).items,
+  }
+}
+
+beforeAll(async () => {
+  setClock(new Date(`${today}T10:17:00+08:00`))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  theirs = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  place = await openTestHouse(undefined, { webhookOrigins: [theirs], logLevel: 'trace', logTo: { write: (line) => void log.push(line) } })
+  place.house.app.addHook('onSend', async (_request, _reply, payload) => void outputs.push(String(payload)))
+  ours = await place.house.app.listen({ port: 0, host: '127.0.0.1' })
+  anybody = place.stranger
+  await fillOffices(place)
+  await drawGrid(place)
+  centre = await deskAt(place, '李春华', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(place, '罗有才', city, 'URBAN', 'AGENCY_HEAD')
+  app = await register(centre, 'APP', '/app')
+  hotline = await register(centre, 'HOTLINE', '/hotline')
+  cleaners = await register(urban, 'DEPARTMENT', '/cleaners')
+  builders = await register(await deskAt(place, '张立新', city, 'HOUSING', 'AGENCY_HEAD'), 'DEPARTMENT', '/builders')
+})
+afterAll(async () => {
+  server.close().closeAllConnections()
+  await place.close()
+})
+
+const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
+const soon = (holds: () => unknown) => vi.waitFor(holds, { interval: 5, timeout: 10_000 })
+const arrived = (system: System) => soon(async () => expect(await system.deliveries('WAITING')).toEqual([]))
+async function deliver(...to: System[]) {
+  await place.catchUp()
+  await doAdded(place.house, 'partners.deliver')
+  for (const system of to) await arrived(system)
+}
+const rowOf = (number = '') => place.inside((ctx) => ctx.get(sql<{ id: string }>`select * from reports.report where number = ${number}`))
+const ofOrder = (orderNumber: string) => ({ secret: hotline.secret, params: { orderNumber } })
+const order = (orderNumber: string, more: Partial<BodyIn<typeof contract.putOrder>> = {}) =>
+  anybody.call(contract.putOrder, { ...ofOrder(orderNumber), body: { what: signed, areaCode: community, reporter, ...more } })
+const read = async (path: string) => (await fetch(ours + path)).text()
+const parsed = (xml: string): unknown => new XMLParser({ parseTagValue: false, ignoreDeclaration: true }).parse(xml, true)
+
+async function open311(path: string, values: Values = {}, method = 'GET') {
+  const form = new URLSearchParams({ jurisdiction_id: county, ...values })
+  const answer = await fetch(
+    `${ours}/open311/v2/${path}?${method === 'GET' ? form.toString() : ''}`,
+    method === 'GET' ? {} : { method, body: form },
+  )
+  const body = (path.endsWith('.xml') ? parsed(await answer.text()) : await answer.json()) as Values[]
+  if (!answer.ok) expect(JSON.stringify(body)).toMatch(new RegExp(`"code":"?${answer.status}`))
+  return body
+}
+const person = { first_name: '丝雀', last_name: '金', phone: `+86 ${reporter.phone}`, email: 'canary@example.org', device_id: 'canary-1' }
+const post = (format: string, more: Values = {}) => {
+  const thing = {
+    service_code: 'E0102',
+    address_id: community,
+    description: `${signed} ${person.email}`,
+    media_url: `${theirs}/canary.jpg`,
+  }
+  return open311(`requests.${format}`, { api_key: app.secret, lat: '', ...thing, ...person, ...more }, 'POST')
+}
+
+test('a client that knows only the schema of GeoReport v2 files a report and follows it', async () => {
+  const call = genericClient(`${ours}/open311/v2`, { jurisdiction_id: county, api_key: app.secret })
+  const [service] = await call<Values[]>('service types')
+  const { attributes } = await call<{ attributes: { code: string; values: Values[] }[] }>(
+    '(extended) definition of a service type',
+    service,
+  )
+  const [attribute] = attributes.map(({ code, values }) => `${code}=${values[0]?.['key']}`)
+  const [filed] = await call<Values[]>('Create service request', { ...service, lat: '25.05', long: '101.52', attribute })
+  const found = await call('Id of service_request via token', { token_id: filed?.['token'] })
+  expect(await call('current status', found)).toMatchObject({ service_request_id: filed?.['service_request_id'], status: 'open' })
+  await centre.take((await rowOf(found['service_request_id'])).id, 'dispatch', rubbish)
+  const now = await call('current status', found)
+  expect(now).toMatchObject({ status_notes: '办理中', agency_responsible: '楚雄市城市管理局' })
+  expect([await call('requests', { status: 'open' }), await call('requests', { status: 'closed' })]).toEqual([[now], []])
+  expect(await open311(`requests/${found['service_request_id']}.json`)).toEqual([now])
+  expect(now).toMatchObject({ updated_datetime: `${today}T00:00:00+08:00`, expected_datetime: expect.stringMatching(/T23:59:59/) })
+  const { id } = await rowOf(found['service_request_id'])
+  await centre.take(id, 'recall', { note: '看错了' })
+  await centre.take(id, 'reject', { note: '没有这回事' })
+  expect(await call('current status', found)).toEqual({
+    service_request_id: found['service_request_id'],
+    service_code: 'E0699',
+    requested_datetime: `${today}T00:00:00+08:00`,
+    status: 'closed',
+    status_notes: '不予受理，可提异议',
+  })
+})
+
+test('forms and XML as in the specification, and updates both ways', async () => {
+  const own = { 'attribute[external_id]': '17' }
+  const [{ service_request_id = '', token } = {}] = await post('json', own)
+  const one = { service_requests: { request: { service_request_id } } }
+  expect(await post('xml', own), 'sent again').toMatchObject(one)
+  for (const path of [`tokens/${token}`, `request/${service_request_id}`, `requests/${service_request_id}`, 'requests'])
+    expect(await open311(`${path}.xml`, { service_request_id })).toMatchObject(one)
+  expect(await open311('discovery.xml')).toHaveProperty('discovery.endpoints.endpoint.formats.format.1', 'text/xml')
+  expect(await open311('services.xml')).toHaveProperty('services.service.0.service_code')
+  expect(await open311('services/E0102.xml')).toHaveProperty('service_definition.attributes.attribute.values.value.0.key')
+  const { id } = await rowOf(service_request_id)
+  await centre.take(id, 'dispatch', rubbish)
+  await urban.take(id, 'fix', { note: '清了 <&>' })
+  expect(await open311('servicerequestupdates.xml', { api_key: app.secret })).toMatchObject({
+    service_request_updates: {
+      request_update: [{ status: 'CLOSED' }, { service_request_id, status: 'FIXED', description: '已办好，待确认\n清了 <&>' }],
+    },
+  })
+  expect(await open311('servicerequestupdates.json', { api_key: hotline.secret })).toEqual([])
+  const update = { ...person, service_request_id, update_id: '1', status: 'OPEN', description: signed }
+  const say = ({ secret }: System) => open311('servicerequestupdates.json', { ...update, api_key: secret }, 'POST')
+  expect(await say(hotline)).toMatchObject([{ code: 404 }])
+  expect(await say(app)).toEqual(await say(app))
+  expect(await rowOf(service_request_id)).toMatchObject({ source: 'PARTNER', reopened: true, entries: 4 })
+  const latest = async () => (await open311('servicerequestupdates.json', { api_key: app.secret })).at(-1)
+  expect(await latest(), 'known as its own').toMatchObject((await say(app))[0] ?? {})
+  await urban.take(id, 'fix', { note: '又清了' })
+  await open311('servicerequestupdates.json', { ...update, update_id: '2', api_key: app.secret }, 'POST')
+  expect(await latest(), 'disputed').toMatchObject({ status: 'OPEN' })
+  await centre.take(id, 'pass', { note: '看过了' })
+  expect(await latest(), 'never confirmed').toMatchObject({ status: 'CLOSED' })
+  expect(await open311(`request/${service_request_id}.json`)).toMatchObject({ status: 'closed', service_code: 'E0102' })
+  const [foreign] = await post('json', { first_name: 'Numbat', last_name: 'Canary', description: 'Canary Numbat: rubbish' })
+  expect(await rowOf(foreign?.['service_request_id'])).toMatchObject({ words: '*** ***: rubbish' })
+  const form = new FormData()
+  form.set('media', new Blob(['photo']))
+  expect(await (await fetch(`${ours}/open311/v2/requests.json`, { method: 'POST', body: form })).text()).toContain('multipart')
+})
+
+test.for<[number, Values]>([
+  [403, { api_key: '' }],
+  [400, { jurisdiction_id: '' }],
+  [404, { jurisdiction_id: 'city.gov' }],
+  [404, { service_code: 'PERSON' }],
+  [400, { address_id: '' }],
+  [400, { lat: '25' }],
+  [400, { '\u0001<': '\0' }],
+  [400, { lat: '999', long: '0' }],
+  [400, { jurisdiction_id: '532530', address_id: '532530102201' }],
+  [400, { description: 'a\0b' }],
+  [400, { description: 'x'.repeat(70_000) }],
+])('bad request %# is refused in the form of the specification', async ([code, values]) => {
+  expect(await post('json', values)).toEqual([{ code, description: expect.any(String) }])
+  expect(await post('xml', values)).toHaveProperty('errors.error.code', String(code))
+})
+
+test('without a key nobody learns a minute, a spot, unread words or a complaint', async () => {
+  const photo = await sendFile(anybody, await photoOf('green').toBuffer())
+  const mine = await report(anybody, {
+    what: `未审的话 ${signed}`,
+    category: 'E0101',
+    spot: [101.51673, 25.05619],
+    reporter,
+    fileIds: [photo],
+  })
+  const [complaint = {}] = await post('json', { description: '主任受贿' })
+  const summary = '=1+1,"<b>"'
+  await centre.person.call(publishReport, {
+    params: { organisationId: centre.organisationId, caseId: mine.id },
+    body: { summary, photoIds: [photo] },
+  })
+  const call = genericClient(`${ours}/open311/v2`, { jurisdiction_id: county, service_code: 'E0101' })
+  for (const at of [`${today}T03:00:00+08:00`, `${today}T23:00:00+08:00`])
+    expect(await call('requests', { start_date: at, end_date: at })).toMatchObject([
+      { requested_datetime: `${today}T00:00:00+08:00`, lat: 25.056, description: summary, media_url: expect.stringContaining(photo) },
+    ])
+  expect(await call('requests', { end_date: `${addDays(today, -1)}T23:59:59+08:00` })).toEqual([])
+  const { service_request_id, token } = complaint
+  expect(await call('current status', complaint)).toEqual({
+    service_request_id,
+    service_code: 'E0699',
+    requested_datetime: `${today}T00:00:00+08:00`,
+    status: 'closed',
+    status_notes: '已转别处办理',
+  })
+  expect(await open311(`tokens/${token}.json`)).toEqual({ service_request_id, token })
+  expect(await open311(`tokens/${mine.token.params.tokenId}.json`)).toMatchObject([{ code: 404 }])
+  const month = `/open-data/reports/${county}/${today.slice(0, 7)}`
+  const [csv, geo, rss] = await Promise.all([read(`${month}.csv`), read(`${month}.geojson`), read(`/feeds/reports/${township}.rss`)])
+  expect(csv).toContain(`,"'=1+1,""<b>"""\r\n`)
+  expect(JSON.parse(geo)).toHaveProperty('features.0.geometry', { type: 'Point', coordinates: [101.516, 25.056] })
+  expect(parsed(rss)).toHaveProperty('rss.channel.item.0.description', '=1+1,"&lt;b>"')
+  expect(csv + geo + rss).not.toMatch(new RegExp(`未审|受贿|\\.51673|:1[78]:|${complaint['service_request_id']?.slice(-7)}`))
+  const dictionary = await read('/open-data/reports/dictionary.csv')
+  for (const column of csv.slice(0, csv.indexOf('\r')).split(',')) expect(dictionary).toContain(`\n${column},,`)
+})
+
+test('a page of another site reads the list in parts, with dates as clients write them', async () => {
+  const list = `${ours}/open311/v2/requests.json?jurisdiction_id=${county}`
+  const part = async (more: string) => (await (await fetch(list + more)).json()) as unknown[]
+  const all = await part('')
+  expect(await part('&page=2&page_size=1')).toEqual([all[1]])
+  for (const time of ['', 'T00:00', 'T00:00:00+0800']) expect(await part(`&start_date=${today}${time}`)).toEqual(all)
+  expect((await fetch(list)).headers.get('access-control-allow-origin')).toBe('*')
+})
+
+test('an order of the hotline goes through the systems of two departments, and the caller has the last word', async () => {
+  const fileId = await sendFile(anybody, await photoOf('red').toBuffer())
+  const [{ number }, again] = await Promise.all([order('A-1', { fileIds: [fileId] }), order('A-1', { fileIds: [fileId] })])
+  expect(again).toEqual({ number })
+  const { id: caseId } = await rowOf(number)
+  const by = ({ secret }: System) => ({ secret, params: { caseId, fileId, entryId: randomUUID() } })
+  const note = '看过了'
+  await centre.take(caseId, 'dispatch', { ...rubbish, to: 'HOUSING' })
+  await deliver(builders, cleaners, hotline)
+  const given = { specversion: '1.0', type: 'yigongli.report.assigned', subject: number, data: { href: `/api/partner/reports/${caseId}` } }
+  expect([builders.events(number), cleaners.events(number)]).toMatchObject([[given], []])
+  for (const [other, status] of [
+    [cleaners, 404],
+    [hotline, 403],
+  ] as const)
+    expect(await anybody.refusal(contract.getGivenFile, by(other))).toMatchObject({ status })
+  expect(await anybody.refusal(contract.moveGiven, { ...by(builders), body: { step: 'notOurs', note, to: 'constructor' } })).toMatchObject({
+    status: 400,
+  })
+  await anybody.call(contract.moveGiven, { ...by(builders), body: { step: 'notOurs', note, to: 'URBAN' } })
+  expect(await anybody.refusal(contract.moveGiven, { ...by(builders), body: { step: 'fix', note } })).toMatchObject({ code: 'WRONG_STATE' })
+  await deliver(builders, cleaners, hotline)
+  expect([builders.events(number), cleaners.events(number)]).toMatchObject([[given, { type: 'yigongli.report.moved' }], [given]])
+  expect(await anybody.call(contract.listGiven, by(cleaners))).toHaveProperty('items.0.id', caseId)
+  expect(await anybody.call(contract.getGiven, by(cleaners))).toMatchObject({ what: '垃圾没人收，*** ***', before: [{ fileId }] })
+  expect(await anybody.call(contract.getGivenFile, by(cleaners))).toBeInstanceOf(Buffer)
+  const after = await sendFile(anybody, await photoOf('blue').toBuffer())
+  await anybody.refusal(contract.getGivenFile, { ...by(cleaners), params: { caseId, fileId: after } })
+  const steps: BodyIn<typeof contract.moveGiven>[] = [
+    { step: 'tell', note },
+    { step: 'postpone', note, until: addDays(today, 2) },
+    { step: 'fix', note, fileIds: [after] },
+  ]
+  for (const asked of steps.map((body) => ({ ...by(cleaners), body })))
+    for (const twice of [asked, asked]) await anybody.call(contract.moveGiven, twice)
+  await deliver(hotline)
+  expect(hotline.events(number)).toHaveLength(3)
+  expect(await anybody.call(contract.getOrder, ofOrder('A-1'))).toMatchObject({
+    state: 'FIXED',
+    report: { after: [{ fileId: after }], said: { by: { zh: '楚雄市城市管理局' } } },
+  })
+  expect(await anybody.refusal(contract.getOrder, { ...ofOrder('A-1'), secret: app.secret })).toMatchObject({ status: 404 })
+  const params = { orderNumber: 'A-1', entryId: randomUUID() }
+  await anybody.call(contract.answerOrder, { secret: hotline.secret, params, body: { step: 'confirm', verdict: 'GOOD' } })
+  expect(await rowOf(number)).toMatchObject({ source: 'HOTLINE', solved: true, verdict: 'GOOD', entries: 9 })
+})
+
+test('an order follows the report it is joined to but no complaint, and no unit confirms its own work', async () => {
+  const own = { secret: cleaners.secret, params: { orderNumber: 'B-1', entryId: randomUUID() } }
+  const { number: original } = await anybody.call(contract.putOrder, { ...own, body: { what: '垃圾', areaCode: community } })
+  await centre.take((await rowOf((await order('B-1')).number)).id, 'duplicate', { original })
+  expect(await anybody.call(contract.getOrder, ofOrder('B-1'))).toHaveProperty('report.number', original)
+  await centre.take((await rowOf((await order('B-2')).number)).id, 'divert')
+  expect(await anybody.call(contract.getOrder, ofOrder('B-2'))).toMatchObject({ state: 'ELSEWHERE', report: null })
+  const { id } = await rowOf(original)
+  await centre.take(id, 'dispatch', rubbish)
+  await urban.take(id, 'fix', { note: '清了' })
+  expect((await anybody.refusal(contract.answerOrder, { ...own, body: { step: 'confirm' } })).detail).toContain('不能替')
+  await deliver(app, hotline, cleaners, builders)
+})
+
+test('keys are shown once, revoked and renewed by their own agency; webhooks go only where the operator allows', async () => {
+  const { head, params, body, secret } = await register(urban, 'DEPARTMENT', '/second')
+  const statusOf = async (key = '') => (await anybody.ask(contract.listGiven, { secret: key })).status
+  expect(await head.call(contract.putPartner, { params, body })).toEqual({ keys: null })
+  for (const webhook of ['http://169.254.169.254/', `${theirs}@example.org/`, 'http://127.0.0.1:1/', `blob:${theirs}/`, 'x'])
+    expect(await head.refusal(contract.putPartner, { params, body: { ...body, webhook } })).toHaveProperty('fields.0.path', 'body.webhook')
+  await expect(register(urban, 'HOTLINE', '/no')).rejects.toThrow('body.kind')
+  const foreign = { params: { ...params, partnerId: hotline.params.partnerId } }
+  await head.refusal(contract.revokePartner, foreign)
+  await head.refusal(contract.putPartner, { ...foreign, body: { ...body, renew: true, version: 0 } })
+  expect((await head.call(contract.listDeliveries, foreign)).items).toEqual([])
+  await head.call(contract.revokePartner, { params })
+  expect(await statusOf(secret)).toBe(403)
+  const { keys } = await head.call(contract.putPartner, { params, body: { ...body, webhook: '', renew: true, version: 1 } })
+  expect([await statusOf(secret), await statusOf(keys?.key)]).toEqual([403, 200])
+})
+
+test('a partner that hangs holds up nobody; after a day down it gets everything, and after two a dead letter is replayed', async () => {
+  const hanging: ServerResponse[] = []
+  behaves.set('/cleaners', (answer) => hanging.push(answer))
+  behaves.set('/builders', (answer) => answer.writeHead(307, { location: '/canary' }).end())
+  async function giveTo(to: string) {
+    const { number } = await order(randomUUID())
+    await centre.take((await rowOf(number)).id, 'dispatch', { ...rubbish, to })
+    await deliver(hotline)
+    return number
+  }
+  const [first, lost] = [await giveTo('URBAN'), await giveTo('HOUSING')]
+  await soon(() => expect([hanging.length, builders.about(lost).length]).toEqual([1, 1]))
+  behaves.set('/cleaners', (answer) => answer.destroy())
+  hanging[0]?.destroy()
+  /** The job runs at once, which tries nothing, and then when the next attempt is due. */
+  async function tryUntil(attempts: number) {
+    for (let n = builders.about(lost).length; n < attempts; n += 1) {
+      await doWhole(place.house, 'partners.deliver')
+      setClock(new Date(Date.now() + Math.min(2 ** (n - 1), 60) * 60_000 + 5000))
+      await doWhole(place.house, 'partners.deliver')
+      await soon(() => expect(builders.about(lost)).toHaveLength(n + 1))
+    }
+  }
+  await tryUntil(31)
+  const second = await giveTo('URBAN')
+  expect(await cleaners.deliveries('WAITING')).toMatchObject([{ subject: second }, { subject: first, failure: 'NO_ANSWER' }])
+  behaves.delete('/cleaners')
+  await tryUntil(55)
+  await arrived(cleaners)
+  expect(await cleaners.deliveries('DEAD')).toEqual([])
+  await soon(async () => expect(await builders.deliveries('DEAD')).toMatchObject([{ attempts: 55, failure: 'REFUSED', status: 307 }]))
+  expect((await builders.head.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('1条消息没有送到/builders')
+  behaves.clear()
+  expect(await builders.head.call(contract.replayDeliveries, { params: builders.params, body: {} })).toEqual({ count: 1 })
+  await rebuild(place.house.jobsPool, announceReports)
+  await deliver(builders)
+  const ids = builders.about(lost).map(({ headers }) => headers['webhook-id'])
+  expect([ids.length, new Set(ids).size]).toEqual([56, 1])
+})
+
+test('an address that the operator no longer allows is not asked', async () => {
+  place.house.services.webhookOrigins = []
+  await order('C-1')
+  await deliver()
+  await soon(async () => expect(await hotline.deliveries('WAITING')).toMatchObject([{ failure: 'NOT_ALLOWED' }]))
+  await doWhole(place.house, 'partners.forgetOld')
+  expect(await hotline.deliveries('WAITING'), 'what has not arrived is kept').toHaveLength(1)
+})
+
+test('who reported stands in no answer, webhook, table or log, also when a request is refused or breaks', async () => {
+  await anybody.refusal(putReport, asReport({ what: signed, reporter, areaCode: 'x' }))
+  await onServer(place.url, 'alter table reports.reporter add check (false) not valid')
+  await anybody.refusal(putReport, asReport({ what: signed, reporter }))
+  await expect(order('D-1')).rejects.toThrow('UNEXPECTED')
+  const query = new URLSearchParams({
+    ...person,
+    api_key: app.secret,
+    jurisdiction_id: county,
+    service_code: 'E0102',
+    address_id: community,
+  })
+  await fetch(`${ours}/open311/v2/requests.json?${query.toString()}`, { method: 'POST' })
+  expect(log.filter((line) => line.includes('request failed'))).toHaveLength(3)
+  expect(place.messages.map(({ phone }) => phone)).toContain(reporter.phone)
+  const [canaries, keys] = [
+    ['丝雀', encodeURIComponent('丝雀'), reporter.phone, 'canary'],
+    [app.secret, app.signingSecret],
+  ]
+  const everything = JSON.stringify([log, outputs, heard])
+  expect(everything).toContain('<rss')
+  expect([...canaries.filter((one) => everything.includes(one)), ...keys.filter((one) => log.join().includes(one))]).toEqual([])
+  expect(await tablesWith(place.url, ['丝雀', reporter.phone, 'canary', ...keys])).toEqual([])
+})

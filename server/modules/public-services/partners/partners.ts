@@ -1,0 +1,84 @@
+/** Registering a system, and knowing it by its key. */
+import { randomBytes } from 'node:crypto'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/public-services/partners'
+import { type Context, DomainError, type Node, save, sentAgain, type Services, sql, update, wrong } from '#platform'
+import { hashOfSecret, isCentre } from '#modules/public-services/reports'
+import { isInUse } from './deliveries.ts'
+import { isAllowed } from './webhooks.ts'
+
+export interface Partner {
+  id: string
+  agencyId: string
+  county: string
+  name: string
+  kind: (typeof contract.partnerKinds)[number]
+  webhook: string
+  /** The account that was shown its key. */
+  keyedBy: string | null
+}
+
+const refused = {
+  zh: '密钥不对、已停用，或不能用于这个接口。请找登记它的单位。',
+  en: 'The key is wrong, revoked, or not for this interface. Ask the agency that registered it.',
+}
+
+/** A key has 256 random bits, so wrong ones need no counting. @param kind any unless told @throws DomainError KEY_REFUSED */
+export async function partnerOf(ctx: Context, key = ctx.caller.secret ?? '', kind?: Partner['kind']): Promise<Partner> {
+  const partner = await ctx.find(sql<Partner>`select * from partners.partner p where key_hash = ${hashOfSecret(key)} and ${isInUse}`)
+  if (partner !== undefined && partner.kind === (kind ?? partner.kind)) return partner
+  throw new DomainError('KEY_REFUSED', { status: 403, sentence: refused })
+}
+
+const counted = (state: string) =>
+  sql`(select count(*)::int from partners.delivery d where d.county = p.county and d.partner_id = p.id and d.state = ${sql.lit(state)})`
+
+export const listPartners = (ctx: Context, node: Node) =>
+  ctx.query(sql<ReturnsOf<typeof contract.listPartners>['items'][number]>`
+    select id, name, kind, webhook, version, key_hash is null as revoked, ${counted('WAITING')} as waiting, ${counted('DEAD')} as dead
+    from partners.partner p where agency_id = ${node.id} order by revoked, name, id`)
+
+/** New keys end the old ones at once, and let a revoked partner in again. Its kind never changes. @throws DomainError INVALID, ID_TAKEN, STALE_VERSION */
+export async function putPartner(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  id: string,
+  { kind, renew, version, ...content }: BodyOf<typeof contract.putPartner>,
+): Promise<ReturnsOf<typeof contract.putPartner>> {
+  if (content.webhook !== '' && !isAllowed(services, content.webhook))
+    throw wrong(
+      'INVALID',
+      'body.webhook',
+      '平台不能向这个地址推送。请核对地址，或请运维人员把它的主机加入 WEBHOOK_ORIGINS。',
+      'Nothing may be sent there. Check the address, or ask the operator to add its host to WEBHOOK_ORIGINS.',
+    )
+  if (kind === 'HOTLINE' && !(await isCentre(ctx, node)))
+    throw wrong('INVALID', 'body.kind', '热线由政府或受理中心登记。', 'A government or its centre registers the hotline.')
+  const before = await ctx.find(
+    sql<Partner & { renew: boolean }>`select *, false as renew from partners.partner where id = ${id} for update`,
+  )
+  const owner = { agencyId: node.id, county: node.county, kind }
+  if (sentAgain(before, owner, { ...content, renew }, version) !== undefined) return { keys: null }
+  const keys = before === undefined || renew ? newKeys() : null
+  const kept = keys && {
+    keyHash: hashOfSecret(keys.key),
+    signingSealed: services.secrets.seal(keys.signingSecret),
+    keyedBy: ctx.account.id,
+  }
+  await ctx.query(save('partners.partner', before, { id }, { ...content, ...kept }, owner))
+  ctx.happened('partners.partner.saved', node, id)
+  if (keys !== null) ctx.happened('partners.key.issued', node, id)
+  return { keys }
+}
+
+const newKeys = () => ({
+  key: `ygl_${randomBytes(32).toString('base64url')}`,
+  signingSecret: `whsec_${randomBytes(32).toString('base64')}`,
+})
+
+/** @throws DomainError NOT_FOUND */
+export async function revoke(ctx: Context, node: Node, id: string): Promise<void> {
+  await ctx.get(sql`${update('partners.partner', { id, agencyId: node.id }, { keyHash: null })} returning t.id`)
+  ctx.happened('partners.key.revoked', node, id)
+}

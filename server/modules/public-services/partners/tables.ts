@@ -1,0 +1,16 @@
+import { deliveryFailures, deliveryStates, deliveryTypes, partnerKinds } from '#contract/public-services/partners'
+import type { Placement } from '#platform'
+
+const byCounty = { placement: 'distributed', by: 'county', open: 'ids and numbers only' } as const
+
+export const tables: Placement[] = [
+  {
+    table: 'partners.partner',
+    placement: 'local',
+    open: 'no persons',
+    values: { kind: partnerKinds },
+    sealed: [{ column: 'signing_sealed' }],
+  },
+  { table: 'partners.order', ...byCounty },
+  { table: 'partners.delivery', ...byCounty, values: { type: deliveryTypes, state: deliveryStates, failure: deliveryFailures } },
+]

@@ -1,0 +1,97 @@
+/** Sends deliveries as CloudEvents 1.0 (structured mode), signed as Standard Webhooks, at least once. */
+import { createHmac } from 'node:crypto'
+import type { deliveryFailures } from '#contract/public-services/partners'
+import { type Job, outsideTransactions, type Services, sql, type Within } from '#platform'
+import { type Delivery, listens } from './deliveries.ts'
+
+type Due = Delivery & { attempts: number; webhook: string; signingSealed: Buffer }
+type Outcome = { failure: (typeof deliveryFailures)[number] | null; status: number | null }
+
+const patienceMilliseconds = 15_000
+/** After 1, 2, 4 … minutes, then every hour: 49 hours in all. */
+const mostAttempts = 55
+const pause = sql`least(2 ^ d.attempts, 60) * interval '1 minute'`
+
+/** Has the operator allowed this scheme, host and port? */
+export function isAllowed({ webhookOrigins }: Services, address: string): boolean {
+  const href = URL.parse(address)?.href ?? ''
+  return webhookOrigins.some((origin) => href.startsWith(`${origin}/`))
+}
+
+/** The job only starts one line for each partner and ends, so a slow partner holds neither a worker, nor a connection, nor another partner. */
+export function deliver(services: Services): Job {
+  const sending = new Set<string>()
+  const woken = new Set<string>()
+  async function sendAll(within: Within, partnerId: string) {
+    if (sending.has(partnerId)) return void woken.add(partnerId)
+    sending.add(partnerId)
+    try {
+      while ((await sendNext(services, within, partnerId)) || woken.delete(partnerId));
+    } catch (error) {
+      services.log.warn({ job: 'partners.deliver', error }, 'deliveries stopped and will be tried again')
+    }
+    sending.delete(partnerId)
+  }
+  return {
+    name: 'partners.deliver',
+    cron: '* * * * *',
+    async steps(within) {
+      const owed = await within((ctx) =>
+        ctx.query(sql<{ id: string }>`
+          select p.id from partners.partner p where ${listens} and exists (
+            select from partners.delivery d where d.county = p.county and d.partner_id = p.id and d.state = 'WAITING' and d.next_at <= ${ctx.now})`),
+      )
+      for (const { id } of owed) void sendAll(within, id)
+    },
+  }
+}
+
+/** The next attempt is set before this one is made, so a process that dies loses nothing. @returns was one due? */
+async function sendNext(services: Services, within: Within, partnerId: string): Promise<boolean> {
+  const due = await within((ctx) =>
+    ctx.find(sql<Due>`
+      with next as materialized (
+        select county, id from partners.delivery where partner_id = ${partnerId} and state = 'WAITING' and next_at <= ${ctx.now}
+        order by next_at, made_at limit 1 for update skip locked)
+      update partners.delivery d set attempts = d.attempts + 1, next_at = ${ctx.now}::timestamptz + ${pause} from next, partners.partner p
+      where (d.county, d.id) = (next.county, next.id) and p.id = d.partner_id and ${listens} returning d.*, p.webhook, p.signing_sealed`),
+  )
+  if (due === undefined) return false
+  const { failure, status } = await send(services, due)
+  const state = failure === null ? 'DELIVERED' : due.attempts < mostAttempts ? 'WAITING' : 'DEAD'
+  await within((ctx) =>
+    ctx.query(sql`
+      update partners.delivery set state = ${state}, failure = ${failure}, status = ${status}
+      where county = ${due.county} and id = ${due.id} and attempts = ${due.attempts}`),
+  )
+  return true
+}
+
+/** Of the answer only the status is read; a redirect is a refusal. */
+async function send(services: Services, { id, partnerId, type, subject, madeAt, data, webhook, signingSealed }: Due): Promise<Outcome> {
+  outsideTransactions('a webhook')
+  if (!isAllowed(services, webhook)) return { failure: 'NOT_ALLOWED', status: null }
+  const source = `urn:yigongli:partner:${partnerId}`
+  const body = JSON.stringify({ specversion: '1.0', id, source, type, subject, time: madeAt, datacontenttype: 'application/json', data })
+  const seconds = String(Math.floor(Date.now() / 1000))
+  const secret = Buffer.from(services.secrets.open(signingSealed).replace('whsec_', ''), 'base64')
+  const headers = {
+    'content-type': 'application/cloudevents+json; charset=utf-8',
+    'webhook-id': id,
+    'webhook-timestamp': seconds,
+    'webhook-signature': `v1,${createHmac('sha256', secret).update(`${id}.${seconds}.${body}`).digest('base64')}`,
+  }
+  try {
+    const answer = await fetch(webhook, {
+      method: 'POST',
+      headers,
+      body,
+      redirect: 'manual',
+      signal: AbortSignal.timeout(patienceMilliseconds),
+    })
+    await answer.body?.cancel()
+    return { failure: answer.ok ? null : 'REFUSED', status: answer.status }
+  } catch {
+    return { failure: 'NO_ANSWER', status: null }
+  }
+}

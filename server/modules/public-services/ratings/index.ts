@@ -1,0 +1,21 @@
+/** Ratings 好差评: what a public service was worth to whoever was served, in their own judgement and in trips they did not have to make. */
+import { consequences } from '#modules/core/cases'
+import type { Module } from '#platform'
+import { followCases, jobs } from './links.ts'
+import { ofRatings } from './statistics.ts'
+import { ofOrders } from './order.ts'
+import { routes } from './routes.ts'
+import { ofSavings } from './savings.ts'
+import { tables } from './tables.ts'
+
+export const ratings: Module = {
+  name: 'ratings',
+  tables,
+  handlers: routes,
+  projections: [followCases],
+  measures: [ofRatings, ofSavings],
+  provides() {
+    consequences.set('bad-review', ofOrders)
+  },
+  jobs,
+}

@@ -1,0 +1,119 @@
+/** Text messages: the link when a case has ended, a word when a bad review is answered. They name neither the service nor the rating: others may read a telephone. */
+import { randomBytes } from 'node:crypto'
+import { smsContent } from '#contract/administration/smsTemplates'
+import { addJob, attempt, type Context, DomainError, type Job, notify, type Projection, type Services, sql } from '#platform'
+import { dayOf } from '#rules'
+import { hashOfSecret } from './rate.ts'
+import { findServed, isRated, isStaffPhone, readCase } from './served.ts'
+
+const daySeconds = 86_400
+/** Nobody has proved that a telephone is theirs: whoever types another's cannot have it rung all day, nor rate for a whole village. */
+const mostADay = 5
+const atOnce = 20
+const mostForgotten = 5000
+
+export const followCases: Projection = {
+  name: 'ratings.followCases',
+  listens: ['cases.case.moved'],
+  async apply(ctx, events) {
+    const ids = [...new Set(events.map(({ subjectId }) => subjectId))]
+    const ended = await ctx.query(sql<{ id: string; isOrder: boolean }>`
+      select k.id, k.procedure = 'bad-review' as is_order from cases.case k
+      where k.id = any(${ids}::uuid[]) and (${isRated} or (k.procedure = 'bad-review' and k.closed_on >= platform.today() - 1))`)
+    const rated = ended.flatMap(({ id, isOrder }) => (isOrder ? [] : [id]))
+    for (let n = 0; n < rated.length; n += atOnce)
+      await addJob(ctx, 'ratings.sendLinks', { ids: rated.slice(n, n + atOnce) }, { behind: 1 })
+    for (const { id, isOrder } of ended) if (isOrder) await addJob(ctx, 'ratings.tellAnswer', { id }, { key: `ratings.tellAnswer ${id}` })
+  },
+  // What was sent stays sent.
+  async reset() {},
+}
+
+async function isWithinBudget(ctx: Context, { secrets }: Services, phone: string): Promise<boolean> {
+  try {
+    await attempt(ctx, 'rating link', secrets.passing('rating link', phone), mostADay, daySeconds)
+    return true
+  } catch (error) {
+    if (error instanceof DomainError) return false
+    throw error
+  }
+}
+
+/** Once for a case. Nothing is sent without a telephone, or to that of staff: such a case counts as not rated. */
+async function sendLink(ctx: Context, services: Services, id: string): Promise<void> {
+  const served = await findServed(ctx, services, await readCase(ctx, services, id))
+  const phone = served?.applicant?.phone
+  if (served === undefined || !phone || served.lastDay < dayOf(ctx.now)) return
+  const { county, number } = served.whole
+  if ((await ctx.find(sql`select from ratings.rating where county = ${county} and id = ${id}`)) !== undefined) return
+  if ((await isStaffPhone(ctx, services, served, phone)) || !(await isWithinBudget(ctx, services, phone))) return
+  const secret = randomBytes(16).toString('base64url')
+  const made = await ctx.find(sql`
+    insert into ratings.rating (county, id, last_day, secret_hash) values (${county}, ${id}, ${served.lastDay}, ${hashOfSecret(secret)})
+    on conflict do nothing returning id`)
+  if (made === undefined) return
+  const [end, link] = [number.slice(-4), `/rate/${id}#${secret}`]
+  const text = `您的办件（尾号${end}）已办结。评价自愿，不影响以后办事。链接请勿给别人：${services.origin()}${link}`
+  await services.outgoing.write(ctx, 'ratings', phone, smsContent('CASE_CLOSED', { number: end }, { text, link }), daySeconds)
+}
+
+const sendLinks = (services: Services): Job => ({
+  name: 'ratings.sendLinks',
+  async steps(within, { ids }) {
+    for (const id of ids as string[]) await within((ctx) => sendLink(ctx, services, id))
+  },
+})
+
+const tellAnswer = (services: Services): Job => ({
+  name: 'ratings.tellAnswer',
+  async work(ctx, { id: orderId }) {
+    const rating = await ctx.find(sql<{ id: string; hasLink: boolean }>`
+      select id, secret_hash is not null as has_link from ratings.rating where order_id = ${orderId}`)
+    const served = rating && (await findServed(ctx, services, await readCase(ctx, services, rating.id)))
+    if (served === undefined) return
+    const { id, number, applicantId } = served.whole
+    const end = number.slice(-4)
+    const phone = served.applicant?.phone
+    if (rating?.hasLink === true && phone)
+      await services.outgoing.write(
+        ctx,
+        'ratings',
+        phone,
+        smsContent('CASE_NEWS', { number: end }, { text: `您的办件（尾号${end}）有新消息，请用上一条短信里的链接查看。` }),
+        daySeconds,
+      )
+    const accounts = await ctx.query(
+      sql<{ id: string }>`select id from platform.account where person_id = ${applicantId} and closed_at is null`,
+    )
+    await notify(
+      ctx,
+      accounts.map(({ id: accountId }) => ({
+        accountId,
+        kind: 'cases.moved',
+        title: { zh: `您的办件（尾号${end}）有新消息`, en: `News of your case (…${end})` },
+        body: { zh: '点开查看。', en: 'Open it to read.' },
+        because: { zh: '这是您申请的。', en: 'You applied for it.' },
+        href: `/cases/${id}`,
+        once: `ratings.answered:${id}`,
+      })),
+    )
+  },
+})
+
+/** Every night at 03:50, Asia/Shanghai: links whose time is over. One that was not used leaves no row. */
+const forgetLinks: Job = {
+  name: 'ratings.forgetLinks',
+  cron: '50 19 * * *',
+  async work(ctx) {
+    const { count } = await ctx.get(sql<{ count: number }>`
+      with past as (
+        select county, id, level from ratings.rating
+        where secret_hash is not null and order_id is null and last_day < platform.today() limit ${mostForgotten}),
+      unused as (delete from ratings.rating where (county, id) in (select county, id from past where level is null)),
+      used as (update ratings.rating set secret_hash = null where (county, id) in (select county, id from past where level is not null))
+      select count(*)::int as count from past`)
+    return count === mostForgotten ? 'again' : undefined
+  },
+}
+
+export const jobs = (services: Services): Job[] => [sendLinks(services), tellAnswer(services), forgetLinks]

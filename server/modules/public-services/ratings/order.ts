@@ -1,0 +1,90 @@
+/** A bad review as an order (procedures/services/badReview.ts). It holds nothing of who rated, nor of which case, unless they agreed to be rung. */
+import { randomUUID } from 'node:crypto'
+import { areaOf, type Office, officesFor } from '#modules/directory/agencies'
+import { type Consequences, openWithPast } from '#modules/core/cases'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type { getRating, putRating } from '#contract/public-services/ratings'
+import { type Context, sql, wrong, type Services } from '#platform'
+import { type Chosen, dueHere, stateOf } from '#procedures'
+import { dayOf } from '#rules'
+import { type Keys, readCase, seeing, type Served } from './served.ts'
+
+const chosen = ({ id, name }: Office): Chosen => ({ entryId: id, name, organisationId: id })
+
+/** The nearest 政务服务管理局 that is not the office itself; above the province's stands its government. */
+async function judgeOf(ctx: Context, office: Office): Promise<Office> {
+  const centres = ['COUNTY', 'PREFECTURE', 'PROVINCE'].map((level) => ({ matter: 'ANY', level }))
+  const found = await officesFor(ctx, await areaOf(ctx, office.id), [...centres, { matter: 'GOVERNMENT', level: 'PROVINCE' }])
+  return found.find((each) => each !== undefined && each.id !== office.id) ?? office
+}
+
+/** @returns its id @throws DomainError INVALID */
+export async function openOrder(
+  ctx: Context,
+  keys: Services,
+  { whole, applicant, offices, handlers }: Served,
+  { level, reasons, words, officeId, mayRing }: BodyOf<typeof putRating>,
+): Promise<string> {
+  const office = offices.find(({ id }) => id === (officeId ?? id))
+  if (office === undefined)
+    throw wrong(
+      'INVALID',
+      'body.officeId',
+      '这个单位没有办过这件事，请从列出的里面选。',
+      'This office had no hand in it; choose from the list.',
+    )
+  if (mayRing && !applicant?.phone)
+    throw wrong('INVALID', 'body.mayRing', '办件里没有留电话，无法回访。', 'The case has no telephone to ring.')
+  const answers = {
+    level,
+    ...(reasons.length > 0 && { reasons }),
+    ...(words !== '' && { said: words }),
+    reach: mayRing ? 'RING' : 'NONE',
+    ...(mayRing && { who: `${applicant?.name} ${applicant?.phone}`, rated: `${whole.defined.words.zh} ${whole.number}` }),
+    office: chosen(office),
+    judge: chosen(await judgeOf(ctx, office)),
+    handlers,
+  }
+  const id = randomUUID()
+  const opening = {
+    id: randomUUID(),
+    step: 'open',
+    side: 'rater',
+    nodeId: null,
+    accountId: null,
+    byName: null,
+    on: dayOf(ctx.now),
+    answers,
+  }
+  await seeing(ctx, id, (part) => openWithPast(part, keys, { id, organisation: null, procedure: 'bad-review', rows: [opening] }))
+  return id
+}
+
+/** What whoever rated reads of it: where it stands, and the answer. */
+export async function followOrder(ctx: Context, keys: Keys, id: string): Promise<ReturnsOf<typeof getRating>['order']> {
+  const { defined, life, offices, closedOn, county } = await readCase(ctx, keys, id)
+  const { answer } = life.answers
+  // It may have gone to whoever stands above.
+  const asked = await ctx.find(sql<{ name: string }>`
+    select g.name from cases.turn t join agencies.agency g on g.id = t.node_id
+    where t.county = ${county} and t.case_id = ${id} and t.done_on is null order by t.since, length(t.path) desc limit 1`)
+  return {
+    office: (asked ?? offices.get(stateOf(life) === 'EXCLUDED' ? 'judge' : 'office'))?.name ?? '',
+    stateWords: defined.states[stateOf(life)]?.words ?? defined.words,
+    due: closedOn === null ? (dueHere(defined, life)?.day ?? null) : null,
+    answer: typeof answer === 'string' ? answer : null,
+  }
+}
+
+export const ofOrders: Partial<Consequences> = {
+  async moved(ctx, _keys, { id, life }) {
+    if (stateOf(life) !== 'EXCLUDED') return
+    await seeing(ctx, id, async (part) => {
+      const rated = await part.query(sql<{ county: string; id: string; receivedBy: string }>`
+        update ratings.rating r set excluded = true from cases.case k
+        where r.order_id = ${id} and k.county = r.county and k.id = r.id returning k.county, k.id, k.received_by`)
+      for (const { county, id: subjectId, receivedBy: nodeId } of rated)
+        part.emit({ type: 'ratings.rating.excluded', county, nodeId, path: '', subjectId })
+    })
+  },
+}

@@ -1,0 +1,77 @@
+/** What whoever was served reads, and their rating. Both run as nobody, behind the wall of this one case. */
+import { hash } from 'node:crypto'
+import { readWhole } from '#modules/core/cases'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { type getRating, isBad, type putRating, ratingReasons } from '#contract/public-services/ratings'
+import { cannot, type Context, inTurn, sql, wrong, type Services } from '#platform'
+import { dayOf } from '#rules'
+import { followOrder, openOrder } from './order.ts'
+import { findServed, isStaffDevice, type Keys, type Served } from './served.ts'
+
+type Rating = ReturnsOf<typeof getRating>
+type Given = BodyOf<typeof putRating>
+
+interface Kept {
+  level: string | null
+  reasons: string[]
+  orderId: string | null
+}
+
+export const hashOfSecret = (secret: string): Buffer => hash('sha256', secret, 'buffer')
+
+async function read(ctx: Context, keys: Keys, caseId: string, deviceId: string) {
+  const whole = await readWhole(ctx, keys, sql`k.id = ${caseId}`)
+  const served = await findServed(ctx, keys, whole)
+  const kept = await ctx.find(
+    sql<Kept>`select level, reasons, order_id from ratings.rating where county = ${whole.county} and id = ${caseId}`,
+  )
+  return { whole, served, kept, state: await stateOf(ctx, served, kept, deviceId) }
+}
+
+async function stateOf(ctx: Context, served: Served | undefined, kept: Kept | undefined, deviceId: string): Promise<Rating['state']> {
+  if (served === undefined) return 'NONE'
+  if (await isStaffDevice(ctx, served, deviceId)) return 'NOT_HERE'
+  if (kept?.level) return 'GIVEN'
+  return served.lastDay < dayOf(ctx.now) ? 'OVER' : 'OPEN'
+}
+
+export async function show(ctx: Context, keys: Keys, caseId: string, deviceId: string): Promise<Rating> {
+  const { whole, served, kept, state } = await read(ctx, keys, caseId, deviceId)
+  return {
+    state,
+    words: whole.defined.words,
+    until: served?.lastDay ?? null,
+    offices: served?.offices.map(({ id, name }) => ({ id, name })) ?? [],
+    canRing: Boolean(served?.applicant?.phone),
+    order: state === 'GIVEN' && kept?.orderId ? await followOrder(ctx, keys, kept.orderId) : null,
+  }
+}
+
+const refusals = {
+  NONE: ['WRONG_STATE', '这件事还没有办结，或者不在评价范围内。', 'This case has not been decided, or is not one that is rated.'],
+  GIVEN: ['WRONG_STATE', '这件事已经评价过了，每件只评一次。', 'This case has been rated; each is rated once.'],
+  OVER: ['WRONG_STATE', '评价的期限已经过了。', 'The time for rating is over.'],
+  NOT_HERE: ['NOT_ALLOWED', '工作人员用过的设备上不能评价，请用自己的手机。', 'Not on a device that staff have used; use your own phone.'],
+} as const
+
+/** The same rating sent again changes nothing. @throws DomainError WRONG_STATE, NOT_ALLOWED, INVALID */
+export async function rate(ctx: Context, keys: Services, caseId: string, deviceId: string, sent: Given): Promise<void> {
+  const given = { ...sent, words: sent.words.trim(), reasons: ratingReasons.filter((reason) => sent.reasons.includes(reason)) }
+  const { level, reasons } = given
+  await inTurn(ctx, `rating ${caseId}`)
+  const { whole, served, kept, state } = await read(ctx, keys, caseId, deviceId)
+  if (state === 'GIVEN' && kept?.level === level && kept.reasons.join() === reasons.join()) return
+  if (state !== 'OPEN' || served === undefined) {
+    const [code, zh, en] = refusals[state === 'OPEN' ? 'NONE' : state]
+    throw cannot(code, zh, en)
+  }
+  if (!isBad(level) && given.words !== '')
+    throw wrong('INVALID', 'body.words', '只有差评的话会转给单位，满意的不用写。', 'Words are passed on with a bad review alone.')
+  const orderId = isBad(level) ? await openOrder(ctx, keys, served, given) : null
+  const { county, id, receivedBy } = whole
+  await ctx.query(sql`
+    insert into ratings.rating (county, id, last_day, level, reasons, order_id) values (${county}, ${id}, ${served.lastDay}, ${level}, ${reasons}::text[], ${orderId})
+    on conflict (county, id) do update set level = excluded.level, reasons = excluded.reasons, order_id = excluded.order_id`)
+  ctx.emit({ type: 'ratings.rating.given', county, nodeId: receivedBy, path: '', subjectId: id })
+  ctx.audit({ operation: 'ratings.putRating', county, subjectId: null, rows: 1 })
+}

@@ -1,0 +1,315 @@
+/** Given a township that serves people: they rate, a bad review is put right or appealed against, and the county reads sums. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { agencyId } from '#modules/directory/agencies'
+import { getCase, getMyCase, listCases, openCase, openMyCase } from '#contract/core/cases'
+import type { BodyIn } from '#contract/operation'
+import { countRatings, getMyRating, getRating, putMyRating, putRating } from '#contract/public-services/ratings'
+import { putProvision } from '#contract/directory/provisions'
+import { countSavings, listMySavings, listSavings } from '#contract/public-services/savings'
+import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { setClock, sql } from '#platform'
+import { nextWorkingDay } from '#procedures'
+import { addDays, checkCharacter, dayOf, rule } from '#rules'
+import { agreed } from '../../../test/approvals.ts'
+import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { Person } from '../../../test/person.ts'
+
+const [county, town, otherTown] = ['532530000000', '532530102000', '532530103000']
+const today = dayOf(new Date())
+const receiptSecret = 'ABCDEFGH23'
+let place: OpenTestHouse
+let clerk: Desk, colleague: Desk, lone: Desk, centre: Desk, government: Desk
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  clerk = await deskAt(place, '罗窗口', town)
+  colleague = await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD')
+  lone = await deskAt(place, '白独守', otherTown)
+  centre = await deskAt(place, '何复核', county, 'ANY')
+  government = await deskAt(place, '段县长', county, undefined, 'AGENCY_HEAD')
+})
+afterAll(() => place.close())
+
+/** A device on which nobody is signed in. */
+const device = (deviceId: string = randomUUID()) =>
+  new Person(place.house.app, { accountId: '', postId: '', memberId: null, token: '', deviceId })
+
+let made = 0
+function somebody(phone = `198${String(made).padStart(8, '0')}`, born = 1940) {
+  made += 1
+  const digits = `530000${born}0102${String(made).padStart(3, '0')}`
+  return { name: '罗阿妹', identityNumber: `${digits}${checkCharacter(digits)}`, phone }
+}
+
+/** What was sent to this telephone, once everything that waited is done. */
+async function messagesTo(phone: string): Promise<string[]> {
+  await place.catchUp()
+  for (const job of ['ratings.sendLinks', 'ratings.tellAnswer']) await doAdded(place.house, job)
+  await expect.poll(() => place.inside((ctx) => ctx.query(sql`select from platform.outgoing`))).toEqual([])
+  return place.messages.flatMap((message) => (message.phone === phone ? [message.text] : []))
+}
+
+async function atCounter({ person, organisationId }: Desk, applicant = somebody()) {
+  const body = { procedure: 'senior-card', version: 1, areaCode: person === lone.person ? otherTown : town, secret: receiptSecret }
+  return person.call(openCase, { params: { organisationId, caseId: randomUUID() }, body: { ...body, answers: { person: applicant } } })
+}
+
+/** Somebody gets a card at the counter, and the link on their phone. */
+async function served(desk = clerk) {
+  const applicant = somebody()
+  const { id, number } = await atCounter(desk, applicant)
+  const [message = ''] = await messagesTo(applicant.phone)
+  const link = { params: { caseId: id }, secret: message.split(`/rate/${id}#`)[1] ?? '' }
+  const rate = (body: BodyIn<typeof putRating>) => device().call(putRating, { ...link, body })
+  return { ...applicant, id, number, link, rate, read: () => device().call(getRating, link) }
+}
+
+async function orderAt({ person, organisationId }: Desk) {
+  const [row] = (await person.call(listCases, { params: { organisationId }, query: { procedure: 'bad-review' } })).items
+  return person.call(getCase, { params: { organisationId, caseId: row?.id ?? '' } })
+}
+
+/** This month, as it reads on the day on which it is published. */
+async function numbers({ person, organisationId }: Desk) {
+  await place.catchUp()
+  const asked = { params: { organisationId }, query: { month: today.slice(0, 7) } }
+  const [now, early] = [new Date(), await person.call(countRatings, asked)]
+  expect(
+    [early.all, ...early.below].flatMap(({ given }) => given ?? []),
+    'nothing is shown while one more can come',
+  ).toEqual([])
+  setClock(`${early.publishedOn}T00:00:00+08:00`)
+  return person.call(countRatings, asked).finally(() => setClock(now))
+}
+
+describe('a rating', () => {
+  test('is given once, by the link and not by the receipt, and the link is not kept', async () => {
+    const { id, link, rate, read, phone } = await served()
+    const body = { level: 'GOOD' as const, reasons: ['MANNER' as const] }
+    expect(await device().refusal(putRating, { ...link, secret: receiptSecret, body })).toMatchObject({ code: 'NOT_FOUND' })
+    expect(await read()).toMatchObject({ state: 'OPEN', until: addDays(today, 30), words: { zh: '老年人优待证' } })
+    const { fields } = await device().refusal(putRating, { ...link, body: { ...body, words: '好' } })
+    expect(fields).toMatchObject([{ path: 'body.words' }])
+    expect(await rate(body)).toMatchObject({ state: 'GIVEN', order: null })
+    expect(await rate(body), 'sent again').toMatchObject({ state: 'GIVEN' })
+    expect(await device().refusal(putRating, { ...link, body: { level: 'BAD' } })).toMatchObject({ code: 'WRONG_STATE' })
+    const kept = await place.inside((ctx) => ctx.get(sql<{ row: string }>`select r::text as row from ratings.rating r where id = ${id}`))
+    expect(kept.row).not.toContain(link.secret)
+    expect(await messagesTo(phone)).toHaveLength(1)
+  })
+
+  test('is not given on a device of the office, also after signing out, nor on one that does not say which it is', async () => {
+    const { link, read } = await served()
+    const gone = await deskAt(place, '已下班', town)
+    await place.inside((ctx) =>
+      ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${gone.person.accountId}`),
+    )
+    for (const holder of [clerk.person, colleague.person, device(gone.person.headers['x-device-id']), place.stranger]) {
+      expect(await holder.call(getRating, link)).toMatchObject({ state: 'NOT_HERE' })
+      expect(await holder.refusal(putRating, { ...link, body: { level: 'VERY_GOOD' } })).toMatchObject({ code: 'NOT_ALLOWED' })
+    }
+    expect(await lone.person.call(getRating, link), 'staff of another office are residents here').toMatchObject({ state: 'OPEN' })
+    expect(await read()).toMatchObject({ state: 'OPEN' })
+  })
+
+  test('is not asked of a clerk who gave a number of the office, of whoever has no phone, or for what was withdrawn or is open', async () => {
+    const { sealed } = await place.inside((ctx) =>
+      ctx.get(sql<{ sealed: Buffer }>`select phone_sealed as sealed from platform.account where id = ${colleague.person.accountId}`),
+    )
+    const before = place.messages.length
+    await atCounter(clerk, somebody(place.house.services.secrets.open(sealed)))
+    await atCounter(clerk, somebody(''))
+    await atCounter(clerk, somebody(undefined, 2000))
+    await clerk.take((await atCounter(clerk, somebody(undefined, 2000))).id, 'withdraw')
+    await messagesTo('')
+    expect(place.messages.slice(before)).toEqual([])
+  })
+
+  test('is given on the applicant’s own phone, by nobody else, and no record says by whom', async () => {
+    const [resident, neighbour] = [
+      await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' }),
+      await place.signIn('MEMBER', '甲村党支部'),
+    ]
+    const params = { caseId: randomUUID() }
+    await resident.call(openMyCase, {
+      params,
+      body: { procedure: 'senior-card', version: 1, areaCode: town, answers: { person: somebody() } },
+    })
+    expect(await neighbour.refusal(putMyRating, { params, body: { level: 'BAD' } })).toMatchObject({ code: 'NOT_FOUND' })
+    await resident.call(putMyRating, { params, body: { level: 'VERY_GOOD' } })
+    expect(await resident.call(getMyRating, { params })).toMatchObject({ state: 'GIVEN' })
+    const who = sql`select account_id from platform.event where type like 'ratings.%' union select account_id from platform.audit where operation like 'ratings.%'`
+    expect(await place.inside((ctx) => ctx.query(who))).toEqual([{ accountId: null }])
+  })
+})
+
+describe('a bad review', () => {
+  test('waits for a colleague, who learns nothing of who it was, and the answer comes back by the link', async () => {
+    const { rate, read, name, phone, number, id } = await served()
+    const { order } = await rate({ level: 'BAD', reasons: ['SPEED'], words: '等了两个小时' })
+    expect(order).toMatchObject({ office: '金水河镇便民服务中心', due: nextWorkingDay(today, '532530'), answer: null })
+    expect(await colleague.waiting()).toContain('差评整改：待回访核实')
+    expect((await clerk.waiting()).join()).not.toContain('差评')
+    const shown = await orderAt(colleague)
+    expect(shown.entries[0]?.answers).toMatchObject({ level: 'BAD', said: '等了两个小时', reach: 'NONE' })
+    for (const told of [name, phone, number, id, '优待证', clerk.person.accountId]) expect(JSON.stringify(shown)).not.toContain(told)
+    const params = { organisationId: clerk.organisationId, caseId: shown.id }
+    expect(await clerk.person.refusal(getCase, { params })).toMatchObject({ code: 'NOT_FOUND' })
+    await clerk.refused(shown.id, 'verify', { found: '没有的事' })
+    await colleague.take(shown.id, 'verify', { found: '那天只开了一个窗口' })
+    expect((await read()).order?.due).toBe(nextWorkingDay(today, '532530', 15))
+    await colleague.take(shown.id, 'answer', { answer: '赶集日加开一个窗口' })
+    expect((await read()).order).toMatchObject({ stateWords: { zh: '已整改答复' }, answer: '赶集日加开一个窗口', due: null })
+    expect(await messagesTo(phone)).toHaveLength(2)
+  })
+
+  test('names the rater who agreed to be rung, and goes one level up where the only clerk had a hand in it', async () => {
+    const { rate, phone, number } = await served(lone)
+    await rate({ level: 'VERY_BAD', mayRing: true })
+    expect((await lone.waiting()).join()).not.toContain('差评')
+    const { id, entries } = await orderAt(government)
+    expect(entries[0]?.answers).toMatchObject({ who: `罗阿妹 ${phone}`, rated: `老年人优待证 ${number}` })
+    await government.take(id, 'verify', { found: '已回访' })
+    await government.take(id, 'appeal', { ground: 'MISTAKEN', facts: '按错了' })
+    await centre.take(id, 'dismiss', { ruling: '本人说没有按错' })
+    await government.take(id, 'answer', { answer: '已道歉' })
+  })
+})
+
+describe('the numbers', () => {
+  test('hide fewer than five, and never count silence as praise', async () => {
+    expect((await numbers(clerk)).all).toMatchObject({ closed: 6, given: null })
+    for (const level of ['FAIR', 'GOOD'] as const) await (await served()).rate({ level, reasons: ['MANNER'] })
+    const { all, below, trail } = await numbers(centre)
+    expect(trail.map(({ name }) => name)).toEqual(['金平县人民政府'])
+    expect(all).toMatchObject({ closed: 9, excluded: 0, given: { rated: 6, satisfied: 4, levels: { GOOD: 2, BAD: 1, VERY_BAD: 1 } } })
+    expect(all.given?.reasons).toMatchObject({ MANNER: { good: 3, bad: 0 }, SPEED: { good: 0, bad: 1 } })
+    // The first has five, and would tell how the one of the second rated.
+    expect(below).toMatchObject([
+      { closed: 8, given: null },
+      { closed: 1, given: null },
+    ])
+    expect((await numbers(clerk)).all.given).toBeNull()
+    const beyond = { params: { organisationId: clerk.organisationId }, query: { at: agencyId(county) } }
+    expect(await clerk.person.refusal(countRatings, beyond)).toMatchObject({ code: 'NOT_FOUND' })
+  })
+
+  test('leave out, visibly, what the county has upheld an appeal against', async () => {
+    const { rate, read } = await served()
+    await rate({ level: 'VERY_BAD', reasons: ['PAPERS'] })
+    const { id } = await orderAt(colleague)
+    await colleague.take(id, 'verify', { found: '不符合条件' })
+    await colleague.take(id, 'appeal', { ground: 'MALICIOUS', facts: '要求违规办理' })
+    expect((await numbers(centre)).all).toMatchObject({ excluded: 0, given: { rated: 7, satisfied: 4 } })
+    await colleague.refused(id, 'uphold', { answer: '自己说了算' })
+    expect(await centre.waiting()).toContain('差评整改：单位已申诉，待复核')
+    await centre.take(id, 'uphold', { answer: '所提要求不合规定' })
+    expect((await numbers(centre)).all).toMatchObject({ excluded: 1, given: { rated: 6, satisfied: 4, reasons: { PAPERS: { bad: 0 } } } })
+    expect((await read()).order).toMatchObject({ office: '金平县政务服务管理局', answer: '所提要求不合规定' })
+  })
+})
+
+describe('savings', () => {
+  const params = { organisationId: agencyId(county) }
+
+  /** The figure of the county in a month, and its cases read three at a time. */
+  async function estimate(month: string) {
+    await place.catchUp()
+    const counted = await government.person.call(countSavings, { params, query: { month } })
+    let page = await government.person.call(listSavings, { params, query: { month, limit: 3 } })
+    const lines = [...page.items]
+    while (page.next !== null) {
+      page = await government.person.call(listSavings, { params, query: { month, limit: 3, cursor: page.next } })
+      lines.push(...page.items)
+    }
+    const police = await deskAt(place, '公安', county, 'POLICE')
+    expect((await police.person.call(listSavings, { params: { organisationId: police.organisationId }, query: { month } })).items).toEqual(
+      [],
+    )
+    expect(counted.all).toMatchObject({ cases: lines.length, fen: lines.reduce((sum, { fen }) => sum + fen, 0) })
+    expect(counted.below.reduce((sum, { fen }) => sum + fen, 0)).toBe(counted.all.fen)
+    return { ...counted, lines }
+  }
+
+  test('are the sum of the cases that were done, and what a county lays down changes no day before it', async () => {
+    await clerk.take((await atCounter(clerk, somebody('', 2000))).id, 'refuse', { reason: '未满60岁' })
+    const before = await estimate(today.slice(0, 7))
+    expect(before.costs).toMatchObject([{ cost: { fare: 3000, time: 4000, source: null }, cases: 10, trips: 10, fen: 70_000 }])
+
+    const from = addDays(today, 1)
+    const [proposer, superior] = [await place.signIn('ORG_DEPARTMENT', '甲县委'), await place.signIn('ORG_DEPARTMENT', '省委')]
+    const body = {
+      ruleId: 'SAVING-TRIP',
+      from,
+      params: { tripFare: { yuan: 50 }, tripTime: { yuan: 60 } },
+      source: '县交通局调查',
+      article: null,
+    }
+    const laying = { params: { organisationId: place.node('甲县委').id, provisionId: randomUUID() }, body }
+    await agreed(superior, () => proposer.call(putProvision, laying))
+    await expect.poll(() => rule('SAVING-TRIP', { on: from, at: '532530' }).source).toBe(body.source)
+    setClock(new Date(`${from}T10:00+08:00`))
+    const resident = await place.signIn('MEMBER', '甲村党支部', { name: '盘阿婆' })
+    const own = { caseId: randomUUID() }
+    await resident.call(openMyCase, {
+      params: own,
+      body: { procedure: 'senior-card', version: 1, areaCode: town, answers: { person: somebody('') } },
+    })
+    const line = { before: 1, now: 0, cost: { source: body.source }, fen: 11_000 }
+    expect((await resident.call(listMySavings, { params: own })).items).toMatchObject([line])
+    expect(await proposer.refusal(listMySavings, { params: own })).toMatchObject({ code: 'NOT_FOUND' })
+
+    expect((await estimate(from.slice(0, 7))).lines[0]).toMatchObject(line)
+    const after = await estimate(today.slice(0, 7))
+    expect(after.costs).toContainEqual(before.costs[0])
+    expect(after.lines.filter(({ closedOn }) => closedOn === today)).toEqual(before.lines)
+  })
+})
+
+test('one thing in life is rated as a whole and saves by its parts; the bureau that is itself faulted appeals one level up', async () => {
+  const officer = await deskAt(place, '段卫健', county, 'HEALTH')
+  const head = await deskAt(place, '孙局长', county, 'HEALTH', 'AGENCY_HEAD')
+  const resident = await place.signIn('MEMBER', '甲村党支部', { name: '白阿妹' })
+  const [applicant, params] = [somebody(), { caseId: randomUUID() }]
+  const child = { childName: '白小禾', childBorn: today, childSex: 'FEMALE' }
+  const answers = { applicant, parts: ['birth-certificate'], ...child, delivery: 'ELECTRONIC' }
+  await resident.call(openMyCase, { params, body: { procedure: 'life.birth', version: 1, areaCode: town, answers } })
+  const advance = () => place.catchUp().then(() => doAdded(place.house, 'services.advanceLives'))
+  await clerk.take(params.caseId, 'accept')
+  await advance()
+  const partId = (await resident.call(getMyCase, { params })).parts?.[0]?.id ?? ''
+  await officer.take(partId, 'examine', { fits: true })
+  await head.take(partId, 'grant')
+  await advance()
+  expect(await messagesTo(applicant.phone)).toEqual([expect.stringContaining(params.caseId)])
+  expect(await resident.call(getMyRating, { params: { caseId: partId } })).toMatchObject({ state: 'NONE' })
+  expect((await resident.call(listMySavings, { params })).items).toMatchObject([{ id: partId, before: 1, now: 0 }])
+  const foreign = await resident.refusal(putMyRating, { params, body: { level: 'BAD', officeId: lone.organisationId } })
+  expect(foreign.fields).toMatchObject([{ path: 'body.officeId' }])
+  const { order } = await resident.call(putMyRating, { params, body: { level: 'BAD', officeId: officer.organisationId } })
+  expect(order?.office).toBe('金平县人民政府')
+  expect([...(await officer.waiting()), ...(await head.waiting())]).toEqual([])
+
+  await (await served(centre)).rate({ level: 'BAD', officeId: centre.organisationId })
+  const raised = (await government.person.call(listCases, { params: { organisationId: government.organisationId } })).items
+  const shown = await Promise.all(
+    raised.map(({ id }) => government.person.call(getCase, { params: { organisationId: agencyId(county), caseId: id } })),
+  )
+  expect(shown.map(({ entries }) => (entries[0]?.answers['judge'] as { name: string } | undefined)?.name ?? '').toSorted()).toEqual([
+    '红河州政务服务管理局',
+    '金平县政务服务管理局',
+  ])
+})
+
+test('after its time a link rates nothing and is forgotten, unless it follows a bad review', async () => {
+  const [silent, angry] = [await served(), await served()]
+  await angry.rate({ level: 'BAD' })
+  setClock(new Date(`${addDays(today, 32)}T10:00+08:00`))
+  expect(await device().refusal(putRating, { ...silent.link, body: { level: 'GOOD' } })).toMatchObject({ code: 'WRONG_STATE' })
+  await doWhole(place.house, 'ratings.forgetLinks')
+  expect(await device().refusal(getRating, silent.link)).toMatchObject({ code: 'NOT_FOUND' })
+  expect(await angry.read()).toMatchObject({ state: 'GIVEN', order: { answer: null } })
+})

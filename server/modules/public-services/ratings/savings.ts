@@ -1,0 +1,91 @@
+/**
+ * Σ max(0, trips before − trips now) × (fare + time), over the cases that are done. Counters hold cases and trips by the version of the rule that held on the
+ * case's last day in its county; money is multiplied when somebody looks.
+ */
+import { placesWithin } from '#modules/directory/agencies'
+import { isCountedFor, isDepartment } from '#modules/core/cases'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import type { countSavings, listSavings } from '#contract/public-services/savings'
+import { type Context, type Counted, isDay, isId, type Node, type RawBuilder, sql, wrong, wrongCursor } from '#platform'
+import { findProcedure } from '#procedures/definitions'
+import { addMonths, spansOf, versionOf, wordingOf } from '#rules'
+import { type Asked, endedAt, numbersOf, type Place, placeAsked, placesBelow } from './places.ts'
+
+type Numbers = ReturnsOf<typeof countSavings>
+type Saving = ReturnsOf<typeof listSavings>['items'][number]
+
+const ruleId = 'SAVING-TRIP'
+
+/** `savings.cases.<version>` and `savings.trips.<version>`. */
+export const ofSavings: Counted = {
+  span: 'month',
+  rows: (among, since) => sql`
+    select g.county, g.id as organisation_id, to_char(g.closed_on, 'YYYY-MM') as period, 'savings.' || m.name || '.' || s.version as measure, m.value from (
+      select p.county, p.id, k.county as at, k.closed_on, count(*) as cases, sum(greatest(0, k.trips_before - k.trips_now)) as trips
+      from ${endedAt(among, since)} where k.trips_before is not null group by 1, 2, 3, 4) g
+    cross join (select ${JSON.stringify(spansOf(ruleId))}::jsonb) r(spans)
+    cross join lateral (
+      select version from jsonb_to_recordset(coalesce(spans -> g.at, spans -> left(g.at, 4), spans -> left(g.at, 2), spans -> '')) as s("from" date, version text)
+      where s."from" <= g.closed_on order by s."from" desc limit 1) s
+    cross join lateral (values ('cases', g.cases), ('trips', g.trips)) m(name, value)`,
+}
+
+/** @throws Error for a version that nobody knows: wordings are never taken away */
+function costOf(version: string): Saving['cost'] {
+  const wording = wordingOf(ruleId, version)
+  if (wording === undefined) throw new Error(`${ruleId} has no version ${version}`)
+  const fen = (name: string) => Math.round((wording.params[name] as { yuan: number }).yuan * 100)
+  return { version, fare: fen('tripFare'), time: fen('tripTime'), source: wording.source === 'product' ? null : wording.source }
+}
+
+const costsIn = (numbers: Readonly<Record<string, number>>): Numbers['costs'] =>
+  Object.entries(numbers).flatMap(([measure, cases]) => {
+    const [, version] = measure.split('savings.cases.')
+    if (version === undefined || cases === 0) return []
+    const [cost, trips] = [costOf(version), numbers[`savings.trips.${version}`] ?? 0]
+    return [{ cost, cases, trips, fen: trips * (cost.fare + cost.time) }]
+  })
+
+/** A month of a county is read in one go; that of a prefecture is not. */
+const opens = ({ kind, county }: Place): boolean => kind !== 'GOVERNMENT' || !county.endsWith('00')
+
+export async function countSaved(ctx: Context, node: Node, asked: Asked): Promise<Numbers> {
+  const { place, trail, month } = await placeAsked(ctx, node, asked)
+  const below = await placesBelow(ctx, [place])
+  const numbers = await numbersOf(ctx, [place, ...below], month)
+  const figures = (each: Place): Numbers['all'] => {
+    const costs = costsIn(numbers(each))
+    const sum = (name: 'cases' | 'trips' | 'fen') => costs.reduce((total, part) => total + part[name], 0)
+    return { id: each.id, name: each.name, cases: sum('cases'), trips: sum('trips'), fen: sum('fen'), opens: opens(each) }
+  }
+  return { month, trail, all: figures(place), costs: costsIn(numbers(place)), below: below.map(figures).filter(({ cases }) => cases > 0) }
+}
+
+/** The lines of these cases `k`, the latest first. They are reckoned from the row of each, not from the counters. */
+export async function savingsOf(ctx: Context, which: RawBuilder<unknown>, limit: number): Promise<Saving[]> {
+  const rows = await ctx.query(sql<Omit<Saving, 'words' | 'cost' | 'fen'> & { county: string; procedure: string; version: number }>`
+    select id, number, county, procedure, version, closed_on, trips_before as before, trips_now as now from cases.case k
+    where ${which} and trips_before is not null order by closed_on desc, id desc limit ${limit}`)
+  return rows.map(({ county, procedure, version, ...row }) => {
+    const cost = costOf(versionOf(ruleId, { on: row.closedOn, at: county }))
+    const words = findProcedure(procedure, version)?.words ?? { zh: procedure, en: procedure }
+    return { ...row, words, cost, fen: Math.max(0, row.before - row.now) * (cost.fare + cost.time) }
+  })
+}
+
+/** A department reads the sums of its government, and of their cases those that it had a hand in. @throws DomainError INVALID above the counties, NOT_FOUND */
+export async function listSaved(
+  ctx: Context,
+  node: Node,
+  { cursor, limit, ...asked }: QueryOf<typeof listSavings>,
+): Promise<ReturnsOf<typeof listSavings>> {
+  const { place, month } = await placeAsked(ctx, node, asked)
+  if (!opens(place)) throw wrong('INVALID', 'query.at', '请先选一个县（市、区）。', 'Choose a county first.')
+  const [day, id] = cursor?.split('~') ?? []
+  if (cursor !== undefined && !(isDay(day) && isId(id))) throw wrongCursor()
+  const which = sql`k.received_by in (${placesWithin(place)}) and k.closed_on >= ${`${month}-01`}::date and k.closed_on < ${addMonths(`${month}-01`, 1)}::date
+    and ${isDepartment(node) ? isCountedFor(node) : sql`true`} and ${cursor === undefined ? sql`true` : sql`(k.closed_on, k.id) < (${day}::date, ${id}::uuid)`}`
+  const lines = await savingsOf(ctx, which, limit + 1)
+  const last = lines.length > limit ? lines[limit - 1] : undefined
+  return { items: lines.slice(0, limit), next: last === undefined ? null : `${last.closedOn}~${last.id}` }
+}

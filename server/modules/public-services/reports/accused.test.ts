@@ -1,0 +1,150 @@
+/** However somebody comes to a report (from above, by a whistle, by having looked once), the accused neither read it nor learn who sent it. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { agencyId } from '#modules/directory/agencies'
+import * as cases from '#contract/core/cases'
+import * as office from '#contract/public-services/dispatch'
+import { putPartner } from '#contract/public-services/partners'
+import * as contract from '#contract/public-services/reports'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { sql } from '#platform'
+import { addDays, dayOf } from '#rules'
+import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
+import { city, community, report, township } from '../../../test/reporting.ts'
+
+const nowhere = 'http://127.0.0.1:9'
+
+let place: OpenTestHouse
+let centre: Desk, head: Desk, urban: Desk, water: Desk, discipline: Desk, committee: Desk, secretary: Desk, estate: Desk, superior: Desk
+
+beforeAll(async () => {
+  place = await openTestHouse(
+    [
+      { name: '市委', kind: 'LOCAL_COMMITTEE', above: null, county: '532301' },
+      { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '市委', county: '532301', areaCode: township },
+      { name: '社区党支部', kind: 'BRANCH', above: '镇党委', county: '532301', areaCode: community },
+      { name: '物业党支部', kind: 'BRANCH', above: '市委', county: '532301' },
+    ],
+    { webhookOrigins: [nowhere] },
+  )
+  await fillOffices(place)
+  centre = await deskAt(place, '起晓燕', city, 'ANY')
+  head = await deskAt(place, '王伟', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(place, '罗有才', city, 'URBAN')
+  water = await deskAt(place, '高山', city, 'WATER')
+  discipline = await deskAt(place, '高正清', city, 'DISCIPLINE')
+  const party = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', at: string, name: string) =>
+    deskOf(await place.signIn(role, at, { name }), place.node(at).id)
+  superior = await party('COMMITTEE_ADMIN', '市委', '孙国栋')
+  committee = await party('COMMITTEE_ADMIN', '镇党委', '起正荣')
+  secretary = await party('BRANCH_SECRETARY', '社区党支部', '普秀兰')
+  estate = await party('BRANCH_SECRETARY', '物业党支部', '鲁永康')
+})
+afterAll(() => place.close())
+
+const rubbish = { category: 'E0102', ownership: 'PUBLIC', to: 'URBAN' }
+const note = { note: '看过了' }
+const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
+const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(place.stranger, { what, ...more })
+
+/** By either door, and in the list. @param where the office in whose name they ask */
+async function reads({ person }: Desk, caseId: string, where: Desk): Promise<boolean[]> {
+  const { items } = await person.call(office.listReports, { params: { organisationId: where.organisationId }, query: { view: 'all' } })
+  const answers = [await person.ask(office.getReport, at(where, caseId)), await person.ask(cases.getCase, at(where, caseId))]
+  return [...answers.map(({ status }) => status === 200), items.some(({ id }) => id === caseId)]
+}
+const opens = async (desk: Desk, caseId: string) => (await desk.person.ask(office.getReport, at(desk, caseId))).status === 200
+
+async function assigned(what: string, to = 'URBAN') {
+  const sent = await send(what)
+  await centre.take(sent.id, 'dispatch', { ...rubbish, to })
+  return sent
+}
+
+const blow = async (number: string, unit: Desk) =>
+  secretary.open('whistle', { what: '清了又堆', kind: 'HARD', unit: await chosen(place, unit.organisationId), report: number })
+
+test('a party superior reads no report by looking down', async () => {
+  const { id } = await assigned('垃圾没人收', 'VILLAGE')
+  expect(await reads(secretary, id, secretary)).toEqual([true, true, true])
+  expect(await reads(superior, id, secretary)).toEqual([false, false, false])
+})
+
+test.each([
+  ['plainly', '王伟殴打我父亲'],
+  ['with blanks', '王 伟殴打我父亲'],
+  ['only at its end', `我父亲被殴打。${'那天他去要个说法。'.repeat(30)}动手的是王伟`],
+])('whom it names %s reads it only once a colleague has found that it accuses nobody', async (_how, what) => {
+  const { id } = await send(what)
+  const isPublic = async () => (await place.stranger.call(contract.listPublicReports, { query: { area: city } })).items[0]?.id === id
+  expect([...(await reads(head, id, head)), await isPublic()]).toEqual([false, false, false, false])
+  await centre.take(id, 'vouch')
+  expect([...(await reads(head, id, head)), await isPublic()]).toEqual([true, true, true, true])
+})
+
+test('a whistle does not hand it to the accused at a co-building unit', async () => {
+  const until = addDays(dayOf(new Date()), 20)
+  const served = await chosen(place, secretary.organisationId)
+  await secretary.take(await estate.open('co-building', { contact: '物业', community: served, terms: '出水电工', until }), 'agree')
+  const [about, other] = [await assigned('鲁永康私吞维修款，垃圾也不清'), await assigned('楼道的灯不亮')]
+  for (const { number } of [about, other]) await blow(number, estate)
+  expect([await opens(estate, about.id), await opens(estate, other.id)]).toEqual([false, true])
+})
+
+test('what she says later accuses nobody before the unit, and whom it may name does not read it', async () => {
+  const mine = await assigned('水沟堵了', 'WATER')
+  await water.take(mine.id, 'fix', note)
+  await expect(mine.say({ step: 'reopen', note: '城管队长收了他家红包' })).rejects.toThrow('只有纪委监委看得到')
+  await mine.say({ step: 'reopen', note: '高山来了就走' })
+  const knows = async (desk: Desk) => JSON.stringify(await desk.person.call(office.getReport, at(desk, mine.id))).includes('来了就走')
+  expect([await knows(water), await knows(centre)]).toEqual([false, true])
+})
+
+test('her own name hides nobody else’s, and accuses nobody; a number is no name', async () => {
+  await deskAt(place, '12345', city, 'ANY')
+  const isComplaint = async (what: string, name: string) =>
+    (await (await send(what, { reporter: { name } })).follow()).category === 'PERSON'
+  expect([await isComplaint('起晓燕收了我的钱', '晓燕'), await isComplaint('垃圾没人收。起晓燕', '起晓燕')]).toEqual([true, false])
+})
+
+test('who complained is never opened after it has gone to the centre, where it goes once', async () => {
+  const mine = await send('起晓燕和王伟受贿，所以井盖一直不换', { reporter: { name: '金丝雀' } })
+  await discipline.take(mine.id, 'toCentre', { thing: '井盖坏了' })
+  const { id } = await mine.follow()
+  expect((await centre.person.refusal(office.unsealReporter, { ...at(centre, id), purpose: '核实' })).code).toBe('WRONG_STATE')
+  await centre.take(id, 'divert')
+  expect(await discipline.refused((await mine.follow()).id, 'toCentre', { thing: '井盖坏了' })).toContain('不能再转')
+})
+
+test('looking on ends with the whistle and with the place, and a ruling lets nobody into what is over', async () => {
+  const recalled = await assigned('楼下乱倒')
+  const whistle = await blow(recalled.number, water)
+  await centre.take(recalled.id, 'recall', note)
+  await secretary.take(whistle, 'withdraw', { reason: '不用了' })
+  expect(await opens(water, recalled.id)).toBe(false)
+
+  const moved = await assigned('桥头乱倒')
+  expect(await opens(secretary, moved.id)).toBe(true)
+  await centre.take(moved.id, 'recall', note)
+  await centre.take(moved.id, 'relocate', { station: await chosen(place, agencyId('532301101000')) })
+  expect(await opens(secretary, moved.id)).toBe(false)
+
+  const [done, housing] = [await assigned('路边乱倒'), await deskAt(place, '张立新', city, 'HOUSING')]
+  const refused = await blow(done.number, water)
+  await water.take(refused, 'refuse', { reason: '不归我们' })
+  await urban.take(done.id, 'fix', note)
+  await committee.take(refused, 'rule', { ruling: '住建去', unit: await chosen(place, housing.organisationId) })
+  expect(await opens(housing, done.id)).toBe(false)
+})
+
+test('news of a whistle is no second assignment for the unit’s own system', async () => {
+  const { person, organisationId } = await deskAt(place, '李春华', city, 'URBAN', 'AGENCY_HEAD')
+  const body = { name: '城管系统', kind: 'DEPARTMENT', webhook: nowhere } as const
+  await person.call(putPartner, { params: { agencyId: organisationId, partnerId: randomUUID() }, body })
+  const { number } = await assigned('门口乱倒')
+  await place.catchUp()
+  await blow(number, water)
+  await place.catchUp()
+  const sent = await place.inside((ctx) => ctx.query(sql`select type from partners.delivery where subject = ${number} order by type`))
+  expect(sent).toEqual([{ type: 'yigongli.report.assigned' }, { type: 'yigongli.report.moved' }])
+})

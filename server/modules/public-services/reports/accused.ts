@@ -1,0 +1,64 @@
+/** Whom a report speaks of, so that nobody reads what is said against them. Source: 信访工作条例 30. */
+import { agencyId, isStaffed, type Office, officesFor } from '#modules/directory/agencies'
+import { leadsPlace, namesAnybody } from '#modules/core/cases'
+import { type Context, sql, wrong } from '#platform'
+import type { Answers } from '#procedures'
+import { blames, isAboutPerson, mayBeAboutPerson } from '#procedures/reports'
+import { asChosen, isHeld, townshipOf } from './places.ts'
+
+interface Judged {
+  /** It accuses beyond doubt, or names somebody who reads every report: only the discipline office may have it. */
+  isComplaint: boolean
+  /** It names somebody at an office that could be given it. */
+  names: boolean
+  /** It may accuse somebody: a person at the centre judges before any unit reads it. */
+  mentions: boolean
+}
+
+/** @param area village, community or township @param signed the reporter's own name, which accuses nobody */
+export async function judge(ctx: Context, area: string, words: string, signed = ''): Promise<Judged> {
+  const [centre] = await officesFor(ctx, area, [{ matter: 'ANY', level: 'COUNTY' }])
+  const places = [area, townshipOf(area), ...[6, 4, 2].map((digits) => area.slice(0, digits).padEnd(12, '0'))]
+  const people = await ctx.query(sql<{ name: string; readsAll: boolean }>`
+    select a.name, n.reads_all from (
+      select id, starts_with(${centre?.path ?? ''}, path) as reads_all from agencies.agency where area_code = any(${places}::text[])
+      union all select id, false from organisations.organisation o where area_code = any(${places.slice(0, 2)}::text[]) and ${leadsPlace}
+    ) n join platform.post p on p.node_id = n.id and p.role <> 'MEMBER' and ${isHeld} join platform.account a on a.id = p.account_id`)
+  const mentioned = people.filter(({ name }) => name !== signed && namesAnybody({ words }, name))
+  // Names of two characters are often ordinary words.
+  const named = mentioned.filter(({ name }) => name.length > 2 || blames(words))
+  return {
+    isComplaint: isAboutPerson(words) || named.some(({ readsAll }) => readsAll),
+    names: named.length > 0,
+    mentions: mentioned.length > 0 || mayBeAboutPerson(words),
+  }
+}
+
+/** All that was typed in these answers. */
+export const typedIn = ({ what, address, called }: Answers): string =>
+  [what, address, called].filter((part) => typeof part === 'string').join(' ')
+
+/**
+ * The nearest discipline office at which nobody works whom the complaint names, and the next such one; offices with staff come first. Nobody can lay down another.
+ * @throws DomainError NO_OFFICE when the complaint is about every discipline office of an installation below the province
+ */
+export async function disciplineFor(ctx: Context, area: string, answers: Answers): Promise<Answers> {
+  const ids = [6, 4, 2].map((digits) => agencyId(area.slice(0, digits).padEnd(12, '0'), 'DISCIPLINE'))
+  const offices = await ctx.query(sql<Office & { people: string[]; staffed: boolean }>`
+    select g.id, g.name, ${isStaffed(sql`g.id`)} as staffed, array(select a.name from platform.post p join platform.account a on a.id = p.account_id
+      where p.node_id = g.id and ${isHeld}) as people
+    from agencies.agency g where g.id = any(${ids}::uuid[]) order by length(g.path) desc`)
+  const isAboutThem = ({ people }: (typeof offices)[number], level: number) =>
+    [...people, ...(level === 0 ? ['纪委', '监委', '纪检', '监察'] : [])].some((name) => namesAnybody(answers, name))
+  const impartial = offices.filter((each, level) => !isAboutThem(each, level))
+  if (impartial.length === 0 && !offices.some(({ id }) => id === ids.at(-1)))
+    throw wrong(
+      'NO_OFFICE',
+      'body.what',
+      '本平台没有可以受理这项反映的纪检监察机关。请拨打12388，向上级纪委监委反映。',
+      'No discipline office on this platform may take this complaint. Call 12388 to reach the one above.',
+    )
+  const firstStaffed = impartial.findIndex(({ staffed }) => staffed)
+  const [office = offices.at(-1), above = office] = impartial.slice(Math.max(0, firstStaffed))
+  return office === undefined || above === undefined ? {} : { office: asChosen(office), above: asChosen(above) }
+}

@@ -1,0 +1,234 @@
+/** Who is kept from what: the accused from the accusation, offices that only look on, and several reporters of one thing from each other. */
+import { randomUUID } from 'node:crypto'
+import sharp from 'sharp'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { agencyId } from '#modules/directory/agencies'
+import * as cases from '#contract/core/cases'
+import * as office from '#contract/public-services/dispatch'
+import { putFile } from '#contract/portal/files'
+import * as contract from '#contract/public-services/reports'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { sql } from '#platform'
+import { chosen, type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { doAdded } from '../../../test/passTime.ts'
+import { asReport, city, drawGrid, meToo, photoOf, report, sendFile } from '../../../test/reporting.ts'
+import { tone } from '../../../test/sound.ts'
+
+let place: OpenTestHouse
+let centre: Desk, head: Desk, urban: Desk, housing: Desk, discipline: Desk
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  centre = await deskAt(place, '起晓燕', city, 'ANY')
+  head = await deskAt(place, '王伟', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(place, '罗有才', city, 'URBAN')
+  housing = await deskAt(place, '张立新', city, 'HOUSING')
+  discipline = await deskAt(place, '高正清', city, 'DISCIPLINE')
+})
+afterAll(() => place.close())
+
+const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
+const note = { note: '看过了' }
+const village = '532530102201'
+const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
+const read = (desk: Desk, caseId: string) => desk.person.call(office.getReport, at(desk, caseId))
+const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(place.stranger, { what, ...more })
+const photo = async (colour: string) => sendFile(place.stranger, await photoOf(colour).toBuffer())
+
+async function joinedTo({ number: original }: { number: string }, what: string) {
+  const second = await send(what)
+  await centre.take(second.id, 'duplicate', { original })
+  return second
+}
+
+test('what speaks of an official reaches no unit before somebody has read it, and a manhole stays a manhole', async () => {
+  for (const what of ['井盖没了，跟物业主任说了也不作为', '罗有才天天不来', '王伟小区有垃圾']) {
+    const { id, follow } = await send(what)
+    expect((await read(centre, id)).row, what).toMatchObject({ mentions: true, proposed: null })
+    expect(await centre.refused(id, 'dispatch', rubbish)).toContain('不能')
+    await centre.take(id, 'vouch')
+    await centre.take(id, 'dispatch', rubbish)
+    expect((await follow()).line).toHaveLength(2)
+  }
+  expect((await (await send('王伟收了我的钱')).follow()).category).toBe('PERSON')
+  const mine = await send('垃圾')
+  await centre.take(mine.id, 'dispatch', rubbish)
+  await urban.take(mine.id, 'fix', note)
+  await expect(mine.say({ step: 'reopen', note: '罗有才骂我' })).rejects.toThrow('不写人名')
+  await mine.say({ step: 'reopen', note: '垃圾还在，物业主任不作为' })
+})
+
+test('a complaint that is about a thing comes back in the words of the discipline office', async () => {
+  const mine = await send('有人违纪，井盖都不换')
+  await discipline.take(mine.id, 'toCentre', { thing: '井盖坏了' })
+  const { id, category } = await mine.follow()
+  expect(category).toBe('C0101')
+  expect(JSON.stringify(await read(centre, id))).not.toContain('违纪')
+})
+
+test('in another county it is judged anew', async () => {
+  await deskAt(place, '段永平', '532530000000', undefined, 'AGENCY_HEAD')
+  const mine = await send('段永平家门口乱搭')
+  await centre.take(mine.id, 'relocate', { station: await chosen(place, agencyId(village)) })
+  expect((await mine.follow()).category).toBe('PERSON')
+})
+
+test('a unit that had it reads nothing that she says later, nor that it became a complaint; who was joined to it goes on', async () => {
+  const mine = await send('乱搭')
+  await centre.take(mine.id, 'dispatch', { ...rubbish, to: 'HOUSING' })
+  const second = await joinedTo(mine, '第二个人的话')
+  await housing.take(mine.id, 'notOurs', { ...note, to: 'URBAN' })
+  await urban.take(mine.id, 'fix', note)
+  await mine.say({ step: 'reopen', note: '从阳台看还在' })
+  const knows = async (desk: Desk) => JSON.stringify(await desk.person.call(cases.getCase, at(desk, mine.id))).includes('阳台')
+  expect([await knows(housing), await knows(urban), await knows(centre)]).toEqual([false, true, true])
+  await centre.take(mine.id, 'recall', note)
+  await centre.take(mine.id, 'divert')
+  for (const desk of [housing, urban]) expect((await desk.person.ask(cases.getCase, at(desk, mine.id))).status).toBe(404)
+  expect(await second.follow()).toMatchObject({ what: '第二个人的话', joined: false, isOpen: true })
+})
+
+test('whoever reports himself first reads nothing of the neighbour, and does not confirm over her', async () => {
+  const his = await send('我家楼顶')
+  const hers = await joinedTo(his, '隔壁楼顶')
+  await centre.take(his.id, 'dispatch', rubbish)
+  await urban.take(his.id, 'fix', note)
+  const fileId = await photo('olive')
+  await hers.say({ step: 'reopen', note: '从阳台看还在', fileIds: [fileId] })
+  expect(JSON.stringify(await his.follow())).not.toMatch(new RegExp(`阳台|${fileId}`))
+  expect((await hers.follow()).now?.zh, 'nor is a minute told').not.toMatch(/\d:\d/)
+  await urban.take(his.id, 'fix', note)
+  await his.say({ step: 'confirm' })
+  expect((await read(centre, his.id)).row.state).toBe('CHECK')
+  await hers.withdraw()
+  expect(JSON.stringify(await read(centre, his.id))).not.toContain('阳台')
+  expect(await place.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])
+})
+
+test('what was joined wrongly is taken apart by whoever reported it, once however often she presses', async () => {
+  const first = await send('东头的垃圾')
+  const second = await joinedTo(first, '西头的垃圾')
+  await second.say({ step: 'apart' })
+  const own = await second.follow()
+  await second.say({ step: 'apart' })
+  expect(await second.follow()).toMatchObject({ id: own.id, what: '西头的垃圾', joined: false, steps: [] })
+  expect([(await first.follow()).others, (await read(centre, own.id)).row.state]).toEqual([0, 'NEW'])
+})
+
+test('what she has said since goes with her, whether she leaves or the other report does; who stays has the last word', async () => {
+  for (const leaves of ['she', 'it']) {
+    const his = await send('东头')
+    const hers = await joinedTo(his, '西头')
+    await centre.take(his.id, 'reject', note)
+    const fileId = await photo(leaves === 'she' ? 'navy' : 'gold')
+    await hers.say({ step: 'object', note: '从阳台看得到', fileIds: [fileId] })
+    if (leaves === 'she') await hers.say({ step: 'apart' })
+    else await centre.take(his.id, 'relocate', { station: await chosen(place, agencyId(village)) })
+    expect(await hers.follow()).toMatchObject({ what: '西头\n从阳台看得到', before: [{ fileId }] })
+    expect(JSON.stringify([await centre.person.call(cases.getCase, at(centre, his.id)), await his.follow()])).not.toContain('阳台')
+    await hers.withdraw()
+    expect(await place.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])
+  }
+  const first = await send('南头')
+  const [heir, other] = [await joinedTo(first, '北头'), await meToo(place.stranger, first.id)]
+  await first.withdraw()
+  await heir.say({ step: 'apart' })
+  await centre.take(first.id, 'dispatch', rubbish)
+  await urban.take(first.id, 'fix', note)
+  expect((await other.follow()).steps).toContain('confirm')
+})
+
+test('withdrawing while the centre joins it to another is never told that nothing is there', async () => {
+  const { number: original } = await send('原来的')
+  for (let n = 0; n < 4; n += 1) {
+    const mine = await send('重复的')
+    const [, { status }] = await Promise.all([
+      centre.take(mine.id, 'duplicate', { original }).catch(() => {}),
+      place.stranger.ask(contract.withdrawReport, mine.token),
+    ])
+    expect([200, 409]).toContain(status)
+  }
+})
+
+test('who reported is not opened once it is erased, and erasing leaves a worker’s photo to his other reports', async () => {
+  const [mine, other] = [await send('垃圾', { reporter: { name: '金丝雀' } }), await send('垃圾')]
+  const fileId = randomUUID()
+  const { name, mediaType } = await urban.person.call(putFile, {
+    params: { fileId },
+    query: { name: '后' },
+    body: await photoOf('teal').toBuffer(),
+  })
+  for (const { id, say } of [mine, other]) {
+    await centre.take(id, 'dispatch', rubbish)
+    await urban.take(id, 'fix', { ...note, after: [{ fileId, name, mediaType }] })
+    await say({ step: 'confirm' })
+    if ((await read(centre, id)).row.state === 'CHECK') await centre.take(id, 'pass', note)
+  }
+  await head.person.call(cases.eraseCase, { ...at(head, mine.id), purpose: '删除' })
+  expect((await centre.person.refusal(office.unsealReporter, { ...at(centre, mine.id), purpose: '核实' })).detail).toContain('已经删除')
+  expect((await place.stranger.ask(contract.getFollowedFile, { ...other.token, params: { ...other.token.params, fileId } })).status).toBe(
+    200,
+  )
+})
+
+test('a grid draws nothing of another county to itself, and no spot outside a community is shown in it', async () => {
+  const spot = [101.52137, 25.05311] as const
+  const placed = async () => (await place.stranger.call(contract.getSurroundings, { body: { spot } })).area?.name
+  await drawGrid(place)
+  expect(await placed()).toBe('彝人古镇社区')
+  const unplaced = asReport({ what: '有人受贿', areaCode: undefined, spot })
+  expect((await place.stranger.refusal(contract.putReport, unplaced)).fields[0]?.path).toBe('body.areaCode')
+  await expect(drawGrid(place, village, '98,22 106,22 106,29')).rejects.toThrow('body.answers.outline')
+  await drawGrid(place, village, '101.521,25.053 101.522,25.053 101.521,25.054')
+  expect(await placed()).toBeUndefined()
+  const [inside, outside] = [await send('垃圾', { spot }), await send('垃圾', { spot: [103.15137, 22.62219] })]
+  const { items } = await place.stranger.call(contract.listPublicReports, { query: { area: city, limit: 2 } })
+  expect(items).toMatchObject([
+    { id: outside.id, spot: null },
+    { id: inside.id, spot: [101.522, 25.054] },
+  ])
+})
+
+test('a village is named from its sixth report on, and none appears the moment it is sent', async () => {
+  const area = '532301102203'
+  const shown = async () =>
+    (await place.stranger.call(contract.listPublicReports, { query: { area } })).items.map(({ areaName }) => areaName)
+  for (let n = 0; n < 6; n += 1) {
+    const { id } = await send('垃圾', { areaCode: area })
+    expect(await shown()).toHaveLength(n)
+    await centre.take(id, 'dispatch', rubbish)
+  }
+  expect((await shown()).map((name) => name === '东瓜镇')).toEqual([false, true, true, true, true, true])
+})
+
+test('a message holds nothing that its sender chose, its link opens the report, and all who joined get one', async () => {
+  const token = { params: { tokenId: randomUUID() }, secret: 'TEL-13800138000-REFUND-500' }
+  await place.stranger.call(contract.putReport, asReport({ reporter: { phone: '19800000009' } }, token))
+  await expect.poll(() => place.messages).toHaveLength(1)
+  const [, secret = ''] = place.messages[0]?.text.split('#') ?? []
+  expect(secret).not.toContain('REFUND')
+  const { id } = await place.stranger.call(contract.followReport, { ...token, secret })
+  for (let n = 0; n < 201; n += 1) await meToo(place.stranger, id, `${19_810_000_000 + n}`)
+  await centre.take(id, 'dispatch', rubbish)
+  await doAdded(place.house, 'reports.tellHolders')
+  const written = sql<{ count: number }>`select count(*)::int from platform.outgoing`
+  await expect.poll(async () => (await place.inside((ctx) => ctx.get(written))).count + place.messages.length).toBeGreaterThanOrEqual(404)
+})
+
+test('one voice note, no huge picture, and the same photos again are one report', async () => {
+  const voice = () => sendFile(place.stranger, tone(8000))
+  const spoken = await send('', { fileIds: [await voice()], helped: true })
+  expect(await read(centre, spoken.id)).toMatchObject({ row: { source: 'HELPED' }, story: { before: [{ name: '录音' }] } })
+  await expect(send('两段', { fileIds: [await voice(), await voice()] })).rejects.toThrow('一段录音')
+  const huge = await sharp({ create: { width: 2100, height: 2100, channels: 3, background: 'red' } })
+    .png()
+    .toBuffer()
+  await expect(sendFile(place.stranger, huge)).rejects.toThrow('图片太大')
+  const numberOf = async (...colours: string[]) => (await send('两张', { fileIds: await Promise.all(colours.map(photo)) })).number
+  const first = await numberOf('red', 'blue')
+  expect([await numberOf('blue', 'red'), await numberOf('red', 'green')].map((number) => number === first)).toEqual([true, false])
+  const long = async (end: string) => (await send('垃圾没人收，'.repeat(40) + end, { fileIds: [await photo('pink')] })).number
+  const told = await long('')
+  expect([await long(''), await long('里面有针头')].map((number) => number === told)).toEqual([true, false])
+})

@@ -1,0 +1,113 @@
+/** Given more reports than the line holds, and members beside them. How long members wait is measured by `npm run bench:reports`. */
+import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { listNotifications } from '#contract/portal/notifications'
+import { getSurroundings, putReport } from '#contract/public-services/reports'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { openPool, sql, transact } from '#platform'
+import { fillOffices } from '../../../test/offices.ts'
+import { asReport, community, meToo, report } from '../../../test/reporting.ts'
+
+let place: OpenTestHouse
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+})
+afterAll(() => place.close())
+
+/** Whoever needs this table stands still. @returns `waiting` counts them, `pausing` reports that stand still of their own will */
+async function lock(table: string, mode = 'access exclusive') {
+  const pool = openPool(place.url, 'owner', 2)
+  const held = await pool.connect()
+  await held.query(`begin; lock ${table} in ${mode} mode`)
+  let opened: Promise<void> | undefined
+  const open = () => (opened ??= held.query('rollback').then(() => (held.release(), pool.end())))
+  onTestFinished(open)
+  const waiters = sql`select from pg_locks where relation = ${table}::regclass and not granted
+    and database = (select oid from pg_database where datname = current_database())`
+  const pausers = sql`select from pg_stat_activity where datname = current_database() and application_name = 'yigongli-app'
+    and state = 'idle in transaction' and state_change < now() - interval '0.1 second'`
+  const count = (rows: typeof waiters) => async () => (await transact(pool, (ctx) => ctx.query(rows))).length
+  return { open, waiting: count(waiters), pausing: count(pausers) }
+}
+
+/** A report that would be refused as broken, if it were read. */
+const unreadable = (remoteAddress: string, headers: Record<string, string> = {}) =>
+  place.house.app.inject({
+    method: 'PUT',
+    url: `/api/report-tokens/${randomUUID()}`,
+    remoteAddress,
+    headers: { 'content-type': 'application/json', ...headers },
+    payload: '{',
+  })
+
+test('who finds the line full is asked to come back unread, and all who waited are served', async () => {
+  const tokens = await lock('reports.token')
+  const send = (count: number, more = {}) => Array.from({ length: count }, () => place.stranger.ask(putReport, { ...asReport(), ...more }))
+  const statusOf = async (from: string, headers = {}) => (await unreadable(from, headers)).statusCode
+  const [one, other] = ['198.51.100.1', '198.51.100.2']
+
+  const sent = send(26, { from: one })
+  await expect.poll(() => statusOf(one)).toBe(503)
+  expect((await unreadable(one)).json()).toMatchObject({ code: 'BUSY', title: expect.stringContaining('您前面的几项') })
+  expect(await statusOf(other), 'one network fills a quarter').toBe(400)
+
+  sent.push(...send(75))
+  await expect.poll(() => statusOf(other)).toBe(503)
+  const [zh, en] = [await unreadable(other), await unreadable(other, { 'accept-language': 'en' })]
+  expect([zh, en].map(({ body }) => /\p{Script=Han}/u.test(body))).toEqual([true, false])
+  expect(en.headers).toMatchObject({
+    'retry-after': '5',
+    'content-type': 'application/problem+json; charset=utf-8',
+    'x-content-type-options': 'nosniff',
+    'cache-control': 'no-store',
+  })
+  const endless = await unreadable(other, { 'content-length': '9000000000' })
+  expect([en, endless].map(({ statusCode, headers }) => [statusCode, headers.connection])).toEqual([
+    [503, 'keep-alive'],
+    [503, 'close'],
+  ])
+  const metrics = await place.house.app.inject({ url: '/metrics', headers: { authorization: 'Bearer the operator of this test' } })
+  expect(metrics.body, 'the operator sees it').toContain(`operation="${putReport.id}",status="5xx"`)
+
+  await tokens.open()
+  expect(new Set((await Promise.all(sent)).map(({ status }) => status))).toEqual(new Set([200]))
+})
+
+/** Begins the stranger's request, and lets it go on once a member's has come and stands still. */
+async function besideMember<T>(ask: () => Promise<T>, mode?: string) {
+  const member = await place.signIn('MEMBER', '甲村党支部')
+  const [reports, notifications] = [await lock('reports.report', mode), await lock('platform.notification')]
+  // So that nobody's patience ends.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const stranger = ask()
+  await until(reports.waiting)
+  const read = member.ask(listNotifications)
+  await until(notifications.waiting)
+  await reports.open()
+  return { stranger, pausing: notifications.pausing, answerMember: () => notifications.open().then(() => read) }
+}
+
+async function until(count: () => Promise<number>): Promise<void> {
+  while ((await count()) === 0) await sleep(20)
+}
+
+test.each([
+  ['a report', () => place.stranger.ask(putReport, asReport())],
+  ['the question what is near', () => place.stranger.ask(getSurroundings, { body: { areaCode: community } })],
+])('%s pauses while a member is being answered, and goes on afterwards', async (_what, ask) => {
+  const { stranger, pausing, answerMember } = await besideMember(ask)
+  await until(pausing)
+  expect([(await answerMember()).status, (await stranger).status]).toEqual([200, 200])
+})
+
+// Was: it kept the report locked while it waited for the officer, who waited for the lock.
+test('“me too” does not pause once it holds the report', async () => {
+  const { id, number } = await report(place.stranger)
+  const { stranger, answerMember } = await besideMember(() => meToo(place.stranger, id), 'share')
+  expect((await stranger).number).toBe(number)
+  await answerMember()
+})

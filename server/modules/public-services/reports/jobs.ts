@@ -1,0 +1,100 @@
+/** A message at each step for whoever left a telephone, and forgetting what is no longer needed. */
+import type { Whole } from '#modules/core/cases'
+import { smsContent } from '#contract/administration/smsTemplates'
+import { addJob, attempt, type Context, DomainError, forgetFiles, type Job, type Services, sql, strangers } from '#platform'
+import { stateOf } from '#procedures'
+import { linkSecret, type NewToken, openReporter } from './tokens.ts'
+
+const daySeconds = 86_400
+/** Nobody has proved that a telephone is theirs: whoever types another's cannot have it rung all day. */
+const mostADay = 20
+const atOnce = 200
+
+/** @param kind counted apart, so that whoever uses up one kind leaves the others */
+async function sendMessage(
+  ctx: Context,
+  { secrets, outgoing }: Pick<Services, 'secrets' | 'outgoing'>,
+  kind: string,
+  phone: string,
+  content: Parameters<Services['outgoing']['write']>[3],
+): Promise<void> {
+  try {
+    await attempt(ctx, 'report message', secrets.passing(kind, phone), mostADay, daySeconds)
+  } catch (error) {
+    if (error instanceof DomainError) return
+    throw error
+  }
+  await outgoing.write(ctx, 'reports', phone, content, daySeconds)
+}
+
+/** For whoever left a telephone. @param door by which the report came */
+export async function sendLink(
+  ctx: Context,
+  services: Services,
+  door: string,
+  origin: string,
+  { id, secret, reporter }: NewToken,
+  number: string,
+): Promise<void> {
+  const [end, link] = [number.slice(-4), `/snap/${id}#${linkSecret(secret)}`]
+  const text = `您反映的事已收到（尾号${end}）。查询链接请勿转发：${origin}${link}`
+  if (reporter?.phone)
+    await sendMessage(ctx, services, door, reporter.phone, smsContent('REPORT_RECEIVED', { number: end }, { text, link }))
+}
+
+/** Nobody waits for messages. They hold no word that anybody typed, and of a complaint not even where it stands: others may read a telephone. */
+export async function tellLater(ctx: Context, { id, number, defined, life }: Whole, [first]: Whole['rows']): Promise<void> {
+  if (first === undefined) return
+  const holders = await ctx.query(sql<{ id: string }>`
+    select id from reports.token where case_id = ${id} and is_told and (${first.side !== 'reporter'} or part = 'JOINED')`)
+  const stands = defined.confided === undefined ? `：${defined.states[stateOf(life)]?.words.zh}` : ''
+  const text = `您反映的事（尾号${number.slice(-4)}）有新进展${stands}。请用查询链接查看。`
+  for (let n = 0; n < holders.length; n += atOnce)
+    await addJob(
+      ctx,
+      'reports.tellHolders',
+      { ids: holders.slice(n, n + atOnce).map((holder) => holder.id), text, number: number.slice(-4) },
+      { behind: Math.sign(n) },
+    )
+}
+
+export const tellHolders = (services: Services): Job => ({
+  name: 'reports.tellHolders',
+  async work(ctx, { ids, text, number }) {
+    // A job that an earlier version queued has no number.
+    const content = typeof number === 'string' ? smsContent('REPORT_NEWS', { number }, { text: String(text) }) : String(text)
+    const rows = await ctx.query(sql<{ sealed: Buffer }>`
+      select p.sealed from reports.token t join reports.reporter p on p.county = t.county and p.id = t.id where t.id = any(${ids}::uuid[])`)
+    for (const phone of new Set(rows.map(({ sealed }) => openReporter(services, sealed).phone)))
+      await sendMessage(ctx, services, 'step', phone, content)
+  },
+})
+
+/** After the end: longer than a repeat is linked. Source: 个人信息保护法 19. */
+const keptDays = 180
+const mostForgotten = 2000
+
+/** Every night at 03:20, Asia/Shanghai: who reported and the exact spot. */
+export const forgetOld: Job = {
+  name: 'reports.forgetOld',
+  cron: '20 19 * * *',
+  async work(ctx) {
+    const before = sql`platform.today() - ${keptDays}::int`
+
+    const people = await ctx.query(sql`
+      delete from reports.reporter where (county, id) in (
+        select p.county, p.id from reports.reporter p join reports.token t on t.county = p.county and t.id = p.id join cases.case k on k.id = t.case_id
+        where k.closed_on < ${before} or k.key_sealed is null limit ${mostForgotten}) returning id`)
+    const spots = await ctx.query(sql`
+      update reports.report set spot = null where (county, id) in (
+        select county, id from reports.report where not is_open and spot is not null and moved_at < ${before} limit ${mostForgotten}) returning id`)
+    return Math.max(people.length, spots.length) === mostForgotten ? 'again' : undefined
+  },
+}
+
+/** Every hour: files that were sent and that no report has taken. */
+export const forgetUnused: Job = {
+  name: 'reports.forgetUnused',
+  cron: '40 * * * *',
+  work: (ctx) => forgetFiles(ctx, sql`account_id = ${strangers} and created_at < ${ctx.now}::timestamptz - interval '1 hour'`),
+}

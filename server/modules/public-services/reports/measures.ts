@@ -1,0 +1,76 @@
+/** Reports on the screen and on 今天: each is counted once, at the station of its village or the centre of its township, as `reports.<measure>`. */
+import { type ReportMeasure, reportMeasureNames } from '#contract/portal/measures'
+import { type Context, type Counted, type Event, type Node, type RawBuilder, sql } from '#platform'
+import { countedAs, isOfMonth } from './statistics.ts'
+import { seenFrom } from './places.ts'
+import { liesIn } from './row.ts'
+
+/** Neither depends on the time. */
+const { received, repeated } = countedAs(new Date(0))
+
+/** SQL: has the time of `r` run out, by the mark on its case? A counter moves only with an event, so it cannot look at the clock. */
+const isMarked = sql`(select k.late from cases.case k where k.county = r.county and k.id = r.id)`
+
+/** SQL, of the row `r`. */
+const conditions = (isPast: RawBuilder<unknown>): Record<ReportMeasure, RawBuilder<unknown>> => ({
+  received,
+  repeated,
+  open: sql`r.is_open`,
+  late: sql`r.is_open and r.holder_id is not null and ${isPast}`,
+})
+
+const ofNow = ['open', 'late'] as const
+const ofMonth = ['received', 'repeated'] as const
+
+/** SQL: a row `m` for each of these measures that counts `r`. */
+const each = (names: readonly ReportMeasure[], isPast = isMarked) => sql`
+  join lateral (values ${sql.join(names.map((name) => sql`(${sql.lit(`reports.${name}`)}, ${conditions(isPast)[name]})`))}) m(measure, holds) on m.holds`
+
+const isStation = sql`g.kind in ('STATION', 'SERVICE_CENTRE')`
+
+const placed = (among: RawBuilder<unknown> | undefined) => sql`
+  agencies.agency g join reports.report r on r.area_code = g.area_code and ${isStation}
+    and ${among === undefined ? sql`true` : sql`(g.county, g.id) in (${among})`}`
+
+export const measures: readonly Counted[] = [
+  {
+    span: 'now',
+    rows: (among) => sql`
+      select g.county, g.id as organisation_id, 'now' as period, m.measure, count(*) as value
+      from ${placed(among)} ${each(ofNow)} where r.is_open group by 1, 2, 4`,
+  },
+  {
+    span: 'month',
+    rows: (among, since) => sql`
+      select g.county, g.id as organisation_id, to_char(r.made_at at time zone 'Asia/Shanghai', 'YYYY-MM') as period, m.measure, count(*) as value
+      from ${placed(among)} ${each(ofMonth)} where r.made_at >= ${`${since}T00:00+08`}::timestamptz group by 1, 2, 3, 4`,
+  },
+]
+
+/** Where the reports of these events are counted, and the day from which on. One whose place was corrected may have been anywhere in its county. */
+export function countedAt(ctx: Context, events: readonly Pick<Event, 'subjectId' | 'data'>[]) {
+  const ids = (some: typeof events) => sql`r.id = any(${some.map(({ subjectId }) => subjectId)}::uuid[])`
+  return ctx.query(sql<{ county: string; organisationId: string; since: string }>`
+    select distinct g.county, g.id as "organisationId", (r.made_at at time zone 'Asia/Shanghai')::date as since from (
+      select r.made_at, r.area_code collate "default" as first, r.area_code collate "default" as last from reports.report r where ${ids(events)}
+      union all select r.made_at, r.county || '000000', r.county || '999999' from reports.report r
+      where ${ids(events.filter(({ data }) => data['step'] === 'relocate'))}) r
+    join agencies.agency g on g.area_code between r.first and r.last and ${isStation}`)
+}
+
+/** The numbers of a unit, township or community: those of its own list, which is no area's sum. Only what is open or of this month is read. */
+export async function countSeen(ctx: Context, node: Node): Promise<Record<string, number>> {
+  const seen = sql`r.county = ${node.county} and ${await seenFrom(ctx, node)}`
+  const part = (names: readonly ReportMeasure[], among: RawBuilder<unknown>) =>
+    sql`select m.measure, count(*)::int as value from reports.report r ${each(names, sql`r.due_at < ${ctx.now}`)} where ${seen} and ${among} group by 1`
+  const rows = await ctx.query(
+    sql<{
+      measure: string
+      value: number
+    }>`${part(ofNow, sql`r.is_open and ${liesIn(sql`r.area_code`, `${node.county}000000`)}`)} union all ${part(ofMonth, isOfMonth(ctx))}`,
+  )
+  return Object.fromEntries(rows.map(({ measure, value }) => [measure, value]))
+}
+
+export const figuresOf = (numbers: Readonly<Record<string, number>>) =>
+  Object.fromEntries(reportMeasureNames.map((name) => [name, numbers[`reports.${name}`] ?? 0])) as Record<ReportMeasure, number>

@@ -1,0 +1,150 @@
+/** Where a report is, who answers there, and how much of its place is said in public. */
+import {
+  agencyId,
+  assertServed,
+  findPlaces,
+  findServedArea,
+  findStandIn,
+  getBounds,
+  type Office,
+  officesFor,
+} from '#modules/directory/agencies'
+import { leadsPlace } from '#modules/core/cases'
+import { isAgency } from '#contract/roles'
+import { type Context, type Node, type RawBuilder, sql, wrong } from '#platform'
+import type { Chosen, Spot } from '#procedures'
+import type { Unit } from '#procedures/reports'
+import { findGrid } from '#modules/directory/registers'
+import { liesIn } from './row.ts'
+
+export interface Area {
+  code: string
+  name: string
+}
+
+export const townshipOf = (area: string): string => `${area.slice(0, 9)}000`
+
+/** The last three digits of a community's code are 001 to 199, of a village's 200 to 399. Source: 统计用区划代码编制规则. */
+export const isCommunity = (area: string): boolean => /^\d{9}(?!000)[01]/.test(area)
+
+const spotOutside = (served: string) =>
+  wrong(
+    'INVALID',
+    'body.spot',
+    `该位置不在本平台的服务范围（${served}）内。请重新选择地点；其他地区的问题请拨打当地12345。`,
+    `This place is outside the area that the platform serves (${served}). Choose another, or call 12345 there.`,
+  )
+
+/** @throws DomainError INVALID for an area code or coordinates outside the served area */
+async function assertServedPlace(ctx: Context, areaCode: string | undefined, spot?: Spot): Promise<void> {
+  const served = await findServedArea(ctx)
+  if (served === undefined) return
+  if (areaCode !== undefined) assertServed(served, areaCode, 'INVALID')
+  if (spot === undefined) return
+  const [[longitude, latitude], { west, east, south, north }] = [spot, await getBounds(ctx, served.code)]
+  if (!(longitude > west && longitude < east && latitude > south && latitude < north)) throw spotOutside(served.name)
+}
+
+/**
+ * What somebody chose from the list holds, also on a border and where a spot says otherwise; without it the grid around the spot says where it is.
+ * @param within only grids of this area
+ * @returns undefined where neither names a township or village @throws DomainError INVALID for a place outside the served area
+ */
+export async function findArea(
+  ctx: Context,
+  { areaCode, spot }: { areaCode?: string | undefined; spot?: Spot | undefined },
+  within?: string,
+): Promise<Area | undefined> {
+  const code = areaCode ?? (spot && (await findGrid(ctx, spot, within))?.areaCode)
+  await assertServedPlace(ctx, code, spot)
+  return ctx.find(
+    sql<Area>`select code, short_name as name from areas.area where code = ${code ?? ''} and level in ('TOWNSHIP', 'VILLAGE')`,
+  )
+}
+
+/** With fewer reports a village is not named in public. */
+export const fewest = 5
+/** About 200 metres. */
+const cellsInDegree = 500
+
+/** Where few live a spot is a house, and a village with few reports is a person: then the township alone is said. */
+export async function shownPlace(
+  ctx: Context,
+  area: string,
+  spot: Spot | null,
+): Promise<{ shownArea: string; shownSpot: number[] | null }> {
+  if (isCommunity(area)) {
+    // Only its grids say that a spot lies in the community: a photo may be from a village.
+    const inside = spot !== null && (await findGrid(ctx, spot, area)) !== undefined
+    return { shownArea: area, shownSpot: inside ? spot.map((n) => Math.round(n * cellsInDegree) / cellsInDegree) : null }
+  }
+  const before = await ctx.query(sql`
+    select from reports.report where county = ${area.slice(0, 6)} and area_code = ${area} and unit_id is not null limit ${fewest}`)
+  return { shownArea: before.length < fewest ? townshipOf(area) : area, shownSpot: null }
+}
+
+const isStaffed = async (ctx: Context, id: string): Promise<boolean> =>
+  (await ctx.find(sql`select from platform.post p where p.node_id = ${id} and ${isHeld} limit 1`)) !== undefined
+
+/** SQL: is the post `p` still held? */
+export const isHeld = sql`(p.until_day is null or p.until_day >= platform.today())`
+
+export const usualOwnership = (area: string): string => (isCommunity(area) ? 'PUBLIC' : 'COLLECTIVE')
+
+export const asChosen = ({ id, name }: Pick<Office, 'id' | 'name'>): Chosen => ({ entryId: id, name, organisationId: id })
+
+/**
+ * Where nobody holds a post at a village's station or a township's centre, its party organisation has it; failing that, and for a department, the next staffed office.
+ * @throws DomainError NO_OFFICE
+ */
+export async function officeOf(ctx: Context, area: string, unit: Unit): Promise<Pick<Office, 'id' | 'name'>> {
+  const isPlace = unit === 'TOWNSHIP' || unit === 'VILLAGE'
+  const [office] = await officesFor(ctx, area, [isPlace ? { matter: 'ANY', level: unit } : { matter: unit, level: 'COUNTY' }])
+  if (office !== undefined) {
+    const isVacantPlace = isPlace && !(await isStaffed(ctx, office.id))
+    const committee = isVacantPlace ? await findCommittee(ctx, unit === 'VILLAGE' ? area : townshipOf(area)) : undefined
+    return committee ?? (await findStandIn(ctx, office)) ?? office
+  }
+  throw wrong(
+    'NO_OFFICE',
+    'body.answers.to',
+    '还不知道是哪个村（社区）。请先更正地点，或交给乡镇。',
+    'Its village is not known. Correct the place first, or give it to the township.',
+  )
+}
+
+/** Is it the centre of its county, prefecture or province, or that government itself? */
+export async function isCentre(ctx: Context, { id, county, kind }: Pick<Node, 'id' | 'county' | 'kind'>): Promise<boolean> {
+  if (kind === 'GOVERNMENT') return true
+  const charge = sql`select from agencies.charge where area_code = ${`${county}000000`} and matter = 'ANY' and agency_id = ${id}`
+  return (await ctx.find(charge)) !== undefined
+}
+
+/**
+ * SQL: which reports `r` of its county an office sees. The centre all; whoever leads a township or community what the centre has accepted there; every other
+ * what it was given. In a village the words alone would tell who reported.
+ */
+export async function seenFrom(ctx: Context, node: Pick<Node, 'id' | 'county' | 'kind'>): Promise<RawBuilder<unknown>> {
+  if (await isCentre(ctx, node)) return sql`true`
+  const { area = '' } =
+    (await ctx.find(
+      sql<{ area: string }>`select area_code as area from organisations.organisation o where o.id = ${node.id} and ${leadsPlace}`,
+    )) ?? {}
+  if (!area.endsWith('000') && !isCommunity(area)) return sql`r.unit_id = ${node.id}`
+  return sql`${liesIn(sql`r.area_code`, area)} and (r.unit_id is not null or r.state = 'JOINT')`
+}
+
+/** A party superior has the numbers of those below, and never their reports. */
+export const readsAt = ({ post }: Context, { id }: Pick<Node, 'id'>): boolean => post.node.id === id || isAgency(post.node)
+
+/** The party organisation that leads a township, village or community. */
+export const findCommittee = (ctx: Context, area: string): Promise<Pick<Office, 'id' | 'name'> | undefined> =>
+  ctx.find(sql<Pick<Office, 'id' | 'name'>>`
+    select id, short_name as name from organisations.organisation o
+    where area_code = ${area} and ${leadsPlace} order by below desc, path limit 1`)
+
+/** Who leads a joint assignment: the township's party committee; where none is on record, the county's government. */
+export async function leaderOf(ctx: Context, area: string): Promise<Chosen | undefined> {
+  const leader = (await findCommittee(ctx, townshipOf(area))) ?? (await findPlaces(ctx, [agencyId(`${area.slice(0, 6)}000000`)]))[0]
+  return leader && asChosen(leader)
+}

@@ -1,0 +1,87 @@
+/** What everybody may know of reports. Whatever leaves for the public reads `publicColumns` and nothing else. */
+import type { z } from 'zod'
+import { agencyId, findPlaces, successorOf } from '#modules/directory/agencies'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/public-services/reports'
+import { type Context, isId, pageBy, type RawBuilder, sql, wrongCursor } from '#platform'
+import { metresBetween } from '#procedures'
+import { findGrid } from '#modules/directory/registers'
+import { bookOf } from './routingRules.ts'
+import { findArea, isCommunity, townshipOf } from './places.ts'
+import { areaName, liesIn, setAside, stateWords, unfixed, unitName } from './row.ts'
+
+export type PublicReport = z.output<typeof contract.PublicReport>
+
+/** SQL, of the row `r`. Not while it may accuse somebody. Outside communities only once it was assigned: where few live, the moment at which it appears tells who stood there. */
+export const isPublic = sql`(r.shown_area is not null and not r.mentions and r.state <> all(${setAside}::text[])
+  and (r.answer_by is not null or r.state <> 'NEW' or substr(r.shown_area, 10) between '001' and '199'))`
+
+/** The name of a village's station would say the village. */
+const publicColumns = sql`r.id, r.number, r.category, r.state, r.is_open, ${areaName(sql`r.shown_area`)} as area_name, r.shown_spot as spot, r.summary,
+  r.photo_ids, case when r.unit <> 'VILLAGE' or r.shown_area = r.area_code then ${unitName} end as unit_name,
+  (r.made_at at time zone 'Asia/Shanghai')::date as made_on, (r.moved_at at time zone 'Asia/Shanghai')::date as moved_on,
+  (case when r.holder_id is not null then r.due_at end at time zone 'Asia/Shanghai')::date as due_on, r.others`
+
+/** SQL: is `r` shown in this county, township or village? What is only said of a township is shown in each of its villages. */
+export function isShownIn(area: string): RawBuilder<unknown> {
+  const within = area.endsWith('000')
+    ? liesIn(sql`r.shown_area`, area)
+    : isCommunity(area)
+      ? sql`r.shown_area = ${area}`
+      : sql`r.shown_area in (${area}, ${townshipOf(area)})`
+  return sql`r.county = ${area.slice(0, 6)} and ${within}`
+}
+
+/** The newest first. */
+export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit: number, skipped = 0): Promise<PublicReport[]> {
+  // With one plan for all places, a county's reports are all read and sorted (ADR 0017).
+  await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
+  const rows = await ctx.query(sql<PublicReport>`
+    select ${publicColumns} from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${skipped}`)
+  return rows.map((row) => ({ ...row, stateWords: stateWords(row.state) }))
+}
+
+export async function listPublic(
+  ctx: Context,
+  { area, category, open, cursor, limit }: QueryOf<typeof contract.listPublicReports>,
+): Promise<ReturnsOf<typeof contract.listPublicReports>> {
+  if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
+  const which = [
+    isShownIn(area),
+    ...(category === undefined ? [] : [sql`r.category = ${category}`]),
+    ...(open === undefined ? [] : [open === 'true' ? sql`r.is_open` : sql`not r.is_open`]),
+    // The mark of a page is an id: the minute of a report could tell who stood there.
+    ...(cursor === undefined
+      ? []
+      : [
+          sql`(r.made_at, r.id) < ((select made_at from reports.report where county = ${area.slice(0, 6)} and id = ${cursor}), ${cursor}::uuid)`,
+        ]),
+  ]
+  const [station] = await findPlaces(ctx, [agencyId(area)])
+  const stationId = station === undefined ? agencyId(area) : (await successorOf(ctx, station)).id
+  return { ...pageBy(await readPublic(ctx, sql.join(which, sql` and `), limit + 1), limit, ({ id }) => id), stationId }
+}
+
+export async function surroundings(
+  ctx: Context,
+  asked: BodyOf<typeof contract.getSurroundings>,
+): Promise<ReturnsOf<typeof contract.getSurroundings>> {
+  const area = await findArea(ctx, asked)
+  if (area === undefined) return { area: null, grid: null, near: [], before: {}, ended: [] }
+  const { spot } = asked
+  const [lately, { terms }, grid] = await Promise.all([
+    readPublic(ctx, isShownIn(area.code), 200),
+    bookOf(ctx, area.code.slice(0, 6)),
+    spot && findGrid(ctx, spot, area.code),
+  ])
+  // By what is public, or asking from three sides would find the house.
+  const far = (one: PublicReport) => (spot === undefined || one.spot === null ? 0 : metresBetween(spot, one.spot))
+  const around = lately.filter((one) => far(one) < 400).toSorted((a, b) => far(a) - far(b))
+  return {
+    area,
+    grid: grid?.name ?? null,
+    near: around.filter(({ state }) => unfixed.includes(state)).slice(0, 20),
+    before: Object.fromEntries([...Map.groupBy(around, ({ category }) => category)].map(([category, { length }]) => [category, length])),
+    ended: terms.flatMap(({ code, ended }) => (ended ? [code] : [])),
+  }
+}

@@ -1,0 +1,64 @@
+/** The same thing at the same place again: it is linked, and from the third time the community talks about its cause. */
+import { randomUUID } from 'node:crypto'
+import { findPlaces } from '#modules/directory/agencies'
+import { openWithPast } from '#modules/core/cases'
+import { type Context, type RawBuilder, sql, update, type Services } from '#platform'
+import { degreeMetres } from '#procedures'
+import { categoryOf } from '#procedures/reports'
+import { findGrid } from '#modules/directory/registers'
+import { dayOf, rule } from '#rules'
+import { fewest, findArea, findCommittee, isCommunity } from './places.ts'
+import { fixed, type Stored } from './row.ts'
+import { seeing } from './tokens.ts'
+
+const ruleOf = (on: string, at: string) =>
+  rule('REPORT-TIMES', { on, at }).params as Record<'repeatDays' | 'repeatMetres' | 'topicFrom', number>
+
+/** SQL: is `r` another report of the same kind in the same village, not long ago? */
+export const isAlike = ({ county, id, areaCode, category }: Stored, on: string): RawBuilder<unknown> => sql`
+  r.county = ${county} and r.id <> ${id} and r.area_code = ${areaCode} and r.category = ${category}
+  and (r.is_open or r.moved_at > ${on}::date - ${Math.round(ruleOf(on, county).repeatDays)}::int)`
+
+/** SQL: is `r` at the same address, or a few steps from the same spot? */
+export function isAtSamePlace({ county, address, spot }: Stored, on: string): RawBuilder<unknown> {
+  const byAddress = sql`(r.address <> '' and r.address = ${address})`
+  if (spot === null) return byAddress
+  const [east, north] = spot
+  const degrees = ruleOf(on, county).repeatMetres / degreeMetres
+  return sql`(${byAddress} or coalesce(((r.spot[1] - ${east}) * cosd(${north})) ^ 2 + (r.spot[2] - ${north}) ^ 2 < ${degrees ** 2}, false))`
+}
+
+/** When a report is assigned, since only then somebody has judged what it is. @param on the day it was reported */
+export async function linkRepeat(ctx: Context, keys: Services, on: string, row: Stored): Promise<void> {
+  const { county, id, areaCode, category } = row
+  const { topicFrom: usually, repeatDays } = ruleOf(on, county)
+  // A topic is public, and says its village.
+  const topicFrom = isCommunity(areaCode) ? usually : Math.max(usually, fewest)
+  const { repeats, most } = await ctx.get(sql<{ repeats: number; most: number }>`
+    select (count(*) filter (where r.state = any(${fixed}::text[])))::int as repeats, coalesce(max(r.repeats), 0) as most
+    from reports.report r where ${isAlike(row, on)} and ${isAtSamePlace(row, on)}`)
+  await ctx.query(update('reports.report', { county, id }, { repeats }))
+  // One topic for a cause, however often it comes back.
+  if (repeats + 1 < topicFrom || Math.max(most, row.repeats) + 1 >= topicFrom) return
+  const committee = await findCommittee(ctx, areaCode)
+  const [organisation] = await findPlaces(ctx, committee === undefined ? [] : [committee.id])
+  if (organisation === undefined) return
+  // A grid is public; what somebody typed of the place is not.
+  const grid = isCommunity(areaCode) && row.spot ? await findGrid(ctx, row.spot, areaCode) : undefined
+  const answers = {
+    what: `${grid?.name ?? (await findArea(ctx, { areaCode }))?.name}同一处反复出现${categoryOf(category).words.zh}，怎么从根上解决？`,
+    why: `${repeatDays}天内第${repeats + 1}次有人反映，前几次都办过。`,
+  }
+  const opening = {
+    id: randomUUID(),
+    step: 'open',
+    side: 'community',
+    nodeId: null,
+    accountId: null,
+    byName: null,
+    on: dayOf(ctx.now),
+    answers,
+  }
+  const topic = randomUUID()
+  await seeing(ctx, topic, (part) => openWithPast(part, keys, { id: topic, organisation, procedure: 'topic', rows: [opening] }))
+}

@@ -1,0 +1,324 @@
+/** Given the centre of 楚雄市 and its units: every way a report can go, and what is counted of it. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { agencyId } from '#modules/directory/agencies'
+import type { Whole } from '#modules/core/cases'
+import { takeStep } from '#contract/core/cases'
+import * as office from '#contract/public-services/dispatch'
+import type { QueryIn } from '#contract/operation'
+import * as contract from '#contract/public-services/reports'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { setClock, sql } from '#platform'
+import { termOf, usualBook } from '#procedures/reports'
+import { addDays, dayOf } from '#rules'
+import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
+import { doWhole } from '../../../test/passTime.ts'
+import { asReport, city, community, meToo, photoOf, report, sendFile, township } from '../../../test/reporting.ts'
+import { ofReports } from './steps.ts'
+
+let place: OpenTestHouse
+let centre: Desk, head: Desk, urban: Desk, housing: Desk, water: Desk, committee: Desk, secretary: Desk
+
+beforeAll(async () => {
+  place = await openTestHouse([
+    { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
+    { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '省委', county: '532301' },
+    { name: '社区党支部', kind: 'BRANCH', above: '镇党委', county: '532301' },
+  ])
+  await fillOffices(place)
+  for (const [name, area] of [
+    ['镇党委', township],
+    ['社区党支部', community],
+  ] as const)
+    await place.inside((ctx) =>
+      ctx.query(sql`update organisations.organisation set sector = 'COMMUNITY', area_code = ${area} where id = ${place.node(name).id}`),
+    )
+  centre = await deskAt(place, '起晓燕', city, 'ANY')
+  head = await deskAt(place, '李春华', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(place, '罗有才', city, 'URBAN')
+  housing = await deskAt(place, '张立新', city, 'HOUSING')
+  water = await deskAt(place, '水务员', city, 'WATER')
+  committee = deskOf(await place.signIn('COMMITTEE_ADMIN', '镇党委'), place.node('镇党委').id)
+  secretary = deskOf(await place.signIn('BRANCH_SECRETARY', '社区党支部'), place.node('社区党支部').id)
+})
+afterEach(() => setClock(process.env['CLOCK']))
+afterAll(() => place.close())
+
+const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
+const note = { note: '看过了' }
+const at = ({ organisationId }: Desk) => ({ organisationId })
+const listed = async (desk: Desk, query: QueryIn<typeof office.listReports> = {}) =>
+  (await desk.person.call(office.listReports, { params: at(desk), query: { limit: 200, ...query } })).items
+const ids = async (...asked: Parameters<typeof listed>) => (await listed(...asked)).map(({ id }) => id)
+const read = (caseId: string) => centre.person.call(office.getReport, { params: { ...at(centre), caseId } })
+const later = (hours: number) => setClock(new Date(Date.now() + hours * 3_600_000))
+
+async function assigned(more: Parameters<typeof report>[1] = {}, judged: object = {}) {
+  const mine = await report(place.stranger, more)
+  await centre.take(mine.id, 'dispatch', { ...rubbish, ...judged })
+  return mine
+}
+
+/** One in twenty is drawn for a check first. */
+async function endOf(caseId: string): Promise<string> {
+  if ((await read(caseId)).row.state === 'CHECK') await centre.take(caseId, 'pass', note)
+  return (await read(caseId)).row.state
+}
+
+test('wrong unit, right unit, not solved, and solved: each finds it waiting, and the clock begins again once', async () => {
+  const mine = await report(place.stranger)
+  expect(await centre.waiting()).toEqual(['随手拍：已收到，待派单'])
+  expect(await listed(centre)).toMatchObject([{ category: 'E0102', proposed: 'URBAN' }])
+  await centre.take(mine.id, 'dispatch', { ...rubbish, ownership: 'ESTATE' })
+  expect(await housing.refused(mine.id, 'notOurs', { ...note, to: 'HOUSING' })).toBe('body.answers.to')
+  await housing.take(mine.id, 'notOurs', { note: '在小区外面', to: 'URBAN' })
+  expect([await housing.waiting(), await urban.waiting()]).toEqual([[], ['随手拍：办理中']])
+  expect((await mine.follow()).now?.zh).toMatch(/^楚雄市城市管理局应在.*起4个工作小时/)
+  expect(await housing.refused(mine.id, 'fix', note)).toContain('别的部门')
+  await urban.take(mine.id, 'fix', note)
+  expect(await centre.refused(mine.id, 'confirm'), 'no office confirms for her').toContain('别的部门')
+  later(100)
+  await mine.say({ step: 'reopen', note: '只清了一半' })
+  expect(Date.parse((await read(mine.id)).row.dueAt ?? '')).toBeGreaterThan(Date.now())
+  expect(await urban.refused(mine.id, 'notOurs', { ...note, to: 'WATER' })).toContain('不能')
+  await urban.take(mine.id, 'fix', note)
+  expect((await mine.follow()).steps).toEqual(['confirm', 'dispute'])
+  await mine.say({ step: 'dispute', note: '还在' })
+  expect(await centre.waiting()).toEqual(['随手拍：中心复查中'])
+  await centre.take(mine.id, 'rework', note)
+  await urban.take(mine.id, 'fix', note)
+  await mine.say({ step: 'confirm', verdict: 'FAIR' })
+  expect(await endOf(mine.id)).toBe('CONFIRMED')
+})
+
+test('units that return everything: the third time, or back to where it came from, the party committee decides for good', async () => {
+  const [round, back] = [await assigned(), await assigned()]
+  for (const [desk, to] of [
+    [urban, 'HOUSING'],
+    [housing, 'WATER'],
+    [water, 'LAND'],
+  ] as const)
+    await desk.take(round.id, 'notOurs', { ...note, to })
+  for (const [desk, to] of [
+    [urban, 'HOUSING'],
+    [housing, 'URBAN'],
+  ] as const)
+    await desk.take(back.id, 'notOurs', { ...note, to })
+  expect(await committee.waiting()).toEqual(['随手拍2件：党委牵头定责'])
+  expect(await ids(committee)).toHaveLength(2)
+  await committee.take(round.id, 'assign', { ...note, to: 'URBAN' })
+  for (const step of ['notOurs', 'doubt']) expect(await urban.refused(round.id, step, note)).toContain('不能')
+})
+
+test('after 24 hours it is theirs; what is late comes to the centre and goes no higher', async () => {
+  const { id, follow } = await assigned({}, { category: 'C0101' })
+  later(25)
+  expect(await housing.refused(id, 'notOurs', { ...note, to: 'URBAN' })).toContain('24小时')
+  expect(await housing.refused(id, 'doubt', note)).toContain('已经超时')
+  await doWhole(place.house, 'cases.keepMinutes')
+  expect([await ids(centre), await ids(housing, { view: 'late' })]).toEqual([expect.arrayContaining([id]), [id]])
+  expect((await follow()).late).toBe(true)
+  later(48)
+  await doWhole(place.house, 'cases.keepTime')
+  expect(await (await deskAt(place, '市长', city, undefined, 'AGENCY_HEAD')).waiting()).toEqual([])
+})
+
+test('closing is typed, and silence is neither solved nor satisfied', async () => {
+  const [silent, invalid, foreign] = [await assigned(), await report(place.stranger), await report(place.stranger)]
+  const until = (days: number) => ({ ...note, until: addDays(dayOf(new Date()), days) })
+  for (const days of [-1, 400]) expect(await urban.refused(silent.id, 'postpone', until(days))).toBe('body.answers.until')
+  await urban.take(silent.id, 'postpone', until(10))
+  await urban.take(silent.id, 'fix', note)
+  await centre.take(invalid.id, 'reject', note)
+  await invalid.say({ step: 'object', note: '请再看看' })
+  await centre.take(invalid.id, 'reject', note)
+  await centre.take(foreign.id, 'elsewhere', { ...note, owner: '供电局 95598' })
+  expect((await foreign.follow()).said?.note.zh).toContain('请找：供电局 95598')
+  const month = dayOf(new Date()).slice(0, 7)
+  later(20 * 24)
+  await doWhole(place.house, 'cases.keepTime')
+  expect([await endOf(silent.id), await endOf(invalid.id)]).toEqual(['UNCONFIRMED', 'INVALID'])
+  expect(await ids(centre, { view: 'silent', month })).toEqual([silent.id])
+  for (const view of ['solved', 'satisfied'] as const) expect(await ids(centre, { view, month })).not.toContain(silent.id)
+})
+
+test('sent twice at once it is one report; the same photo again joins it; a duplicate follows the first', async () => {
+  const { stranger } = place
+  const photo = await photoOf('red').toBuffer()
+  const sent = asReport({ fileIds: [await sendFile(stranger, photo)] })
+  const [first, again] = await Promise.all([stranger.call(contract.putReport, sent), stranger.call(contract.putReport, sent)])
+  const copy = await report(stranger, { fileIds: [await sendFile(stranger, photo)] })
+  const second = await report(stranger)
+  expect([again.number, copy.number]).toEqual([first.number, first.number])
+  expect(await centre.refused(second.id, 'duplicate', { original: second.number })).toBe('body.answers.original')
+  await centre.take(second.id, 'duplicate', { original: first.number })
+  expect(await second.follow()).toMatchObject({ number: first.number, joined: true, others: 2 })
+  await centre.take(copy.id, 'dispatch', rubbish)
+  await urban.take(copy.id, 'fix', { note: '已清运' })
+  expect(await second.follow()).toMatchObject({ said: { note: { zh: '已清运' } }, what: '垃圾没人收', steps: ['reopen', 'apart'] })
+  await expect(second.say({ step: 'confirm' })).rejects.toThrow('WRONG_STATE')
+  expect([await second.withdraw(), (await read(second.id)).story.what]).toEqual([{ erased: true }, ''])
+})
+
+test('what is withdrawn is erased, unless others wait for it: then the first of them has the last word', async () => {
+  const [alone, shared] = [await assigned({ what: '撤回的KTV垃圾' }), await assigned()]
+  for (const q of ['撤回的', '回的 撤回', '撤 回的', '撤', 'ktv']) expect(await ids(centre, { view: 'all', q })).toEqual([alone.id])
+  expect(await ids(centre, { view: 'all', q: alone.number.slice(-4) })).toContain(alone.id)
+  const neighbour = await meToo(place.stranger, shared.id)
+  expect([await alone.withdraw(), await shared.withdraw()]).toEqual([{ erased: true }, { erased: false }])
+  expect(await read(alone.id)).toMatchObject({ row: { state: 'WITHDRAWN', words: '' }, story: { what: '' } })
+  await expect(shared.follow()).rejects.toThrow('NOT_FOUND')
+  await urban.take(shared.id, 'fix', note)
+  await neighbour.say({ step: 'confirm' })
+  expect(await endOf(shared.id)).toBe('CONFIRMED')
+  expect((await read(shared.id)).story.what, 'erased at its end').toBe('')
+})
+
+test('a wrong place is corrected, also into another county, and the token goes along', async () => {
+  const fileId = await sendFile(place.stranger, await photoOf('blue').toBuffer())
+  const mine = await report(place.stranger, { areaCode: township, fileIds: [fileId] })
+  expect(await centre.refused(mine.id, 'dispatch', { ...rubbish, to: 'VILLAGE' })).toBe('body.answers.to')
+  await centre.take(mine.id, 'relocate', { station: await chosen(place, agencyId(community)) })
+  expect((await mine.follow()).areaName).toBe('彝人古镇社区')
+  await centre.take(mine.id, 'relocate', { station: await chosen(place, agencyId('532530102201')) })
+  expect(await mine.follow()).toMatchObject({ areaName: '金水河村', what: '垃圾没人收', isOpen: true })
+  expect((await place.stranger.ask(contract.getFollowedFile, { ...mine.token, params: { ...mine.token.params, fileId } })).status).toBe(200)
+  expect(await (await deskAt(place, '金平派单员', '532530000000', 'ANY')).waiting()).toEqual(['随手拍：已收到，待派单'])
+})
+
+test('the third time at one place the community has one topic', async () => {
+  const repeats = []
+  for (const north of [25.05, 25.0501, 25.06, 25.0502, 25.05]) {
+    const { id } = await assigned({ spot: [101.52, north] })
+    await urban.take(id, 'fix', note)
+    repeats.push((await read(id)).row.repeats)
+  }
+  expect(repeats).toEqual([0, 1, 0, 2, 3])
+  expect((await centre.person.call(office.countReports, { params: at(centre) })).repeats).toMatchObject([
+    { areaName: '彝人古镇社区', category: 'E0102', count: 3, most: 4 },
+  ])
+  expect(await secretary.waiting()).toEqual([expect.not.stringMatching(/\d件/)])
+})
+
+test('a book is tried on past reports before it holds; what is open keeps its time when its category ends', async () => {
+  const open = await assigned({}, { category: 'C0102' })
+  const { dueAt } = (await read(open.id)).row
+  const down = { area: township, category: 'E0102', ownership: '', unit: 'VILLAGE' }
+  const book = { ...usualBook, routes: [down], terms: [{ ...termOf(usualBook, 'C0102'), time: 30, ended: true }] }
+  const sent = (trial: boolean, more = {}) => ({ params: at(head), body: { book: { ...book, ...more }, version: 0, trial } })
+  expect((await centre.person.refusal(office.putBook, sent(false))).status).toBe(403)
+  expect((await head.person.refusal(office.putBook, sent(true, { routes: [{ ...down, category: 'E0101' }] }))).detail).toContain('负面清单')
+  const { tried, rightBefore, rightAfter } = await head.person.call(office.putBook, sent(true))
+  expect([tried > 5, rightBefore, rightAfter]).toEqual([true, tried - 1, 0])
+  const { id } = await report(place.stranger)
+  expect((await read(id)).row.proposed).toBe('URBAN')
+  await head.person.call(office.putBook, sent(false))
+  expect((await head.person.refusal(office.putBook, sent(false, { barred: [] }))).code).toBe('STALE_VERSION')
+  expect((await read(id)).row.proposed).toBe('VILLAGE')
+  expect(await centre.refused(id, 'dispatch', { ...rubbish, category: 'E0101', to: 'VILLAGE' })).toBe('body.answers.to')
+  await housing.take(open.id, 'tell', note)
+  expect((await read(open.id)).row).toMatchObject({ dueAt, category: 'C0102' })
+  expect((await (await report(place.stranger, { category: 'C0102' })).follow()).category).toBe('E0699')
+})
+
+test('each number opens as many reports as it says, and pages leave none out', async () => {
+  for (const desk of [centre, urban]) {
+    const { all, areas } = await desk.person.call(office.countReports, { params: at(desk) })
+    for (const view of office.reportCounts) expect((await ids(desk, { view })).length, view).toBe(all.counts[view])
+    expect(areas).toMatchObject([
+      { name: { zh: '东瓜镇' }, counts: { solved: 1, judged: 1, satisfied: 1, rated: 1, reopened: 1, repeated: 3 } },
+    ])
+  }
+  const province = deskOf(await place.signIn('COMMITTEE_ADMIN', '省委'), place.node('省委').id)
+  expect(await province.person.call(office.countReports, { params: at(province) })).toMatchObject({
+    areas: [{ name: { zh: '楚雄州' }, counts: { solved: 1 } }, { name: { zh: '红河州' } }],
+    opens: false,
+  })
+  for (const view of ['open', 'all'] as const) {
+    const first = await centre.person.call(office.listReports, { params: at(centre), query: { view, limit: 3 } })
+    expect([...first.items.map(({ id }) => id), ...(await ids(centre, { view, cursor: first.next ?? '' }))]).toEqual(
+      await ids(centre, { view }),
+    )
+  }
+})
+
+test('“not solved” stays in the rates, wherever the centre sends it afterwards', async () => {
+  const mine = await assigned({}, { to: 'URBAN' })
+  await urban.take(mine.id, 'fix', note)
+  await expect(mine.say({ step: 'reopen', note: '罗有才受贿' }), 'he would read it').rejects.toThrow('纪委监委')
+  await mine.say({ step: 'reopen', note: '还在' })
+  await centre.take(mine.id, 'recall', note)
+  await centre.take(mine.id, 'elsewhere', { ...note, owner: '别人' })
+  expect(await ids(centre, { view: 'judged' })).toContain(mine.id)
+  expect((await mine.follow()).steps).toEqual(['object'])
+})
+
+test('a community reads what the centre has accepted there, and is given what its unstaffed station would be', async () => {
+  const [fresh, others, ours] = [await report(place.stranger), await assigned({}, { to: 'URBAN' }), await assigned({}, { to: 'VILLAGE' })]
+  const opens = async (desk: Desk, caseId: string) => (await desk.person.ask(office.getReport, { params: { ...at(desk), caseId } })).status
+  expect([await opens(secretary, fresh.id), await opens(secretary, others.id), await opens(water, others.id)]).toEqual([404, 200, 404])
+  expect(await secretary.refused(others.id, 'fix', note)).toContain('别的部门')
+  expect(await ids(secretary)).toEqual([ours.id])
+  await secretary.take(ours.id, 'fix', note)
+})
+
+test('a whistle for a report opens it to whoever is called, and the resident is told; it answers nothing for the unit', async () => {
+  const [sent, unsorted] = [await report(place.stranger), await report(place.stranger)]
+  await centre.take(sent.id, 'dispatch', { ...rubbish, to: 'URBAN' })
+  const call = {
+    what: '清了又堆',
+    kind: 'HARD',
+    unit: await chosen(place, water.organisationId),
+    second: await chosen(place, housing.organisationId),
+  }
+  const blow = async (id: string) => secretary.open('whistle', { ...call, report: (await read(id)).row.number })
+  const { number: q, dueAt } = (await read(sent.id)).row
+  await expect(blow(unsorted.id)).rejects.toThrow('没有这个编号')
+  expect(await ids(water, { view: 'all', q })).toEqual([])
+  const id = await blow(sent.id)
+  expect(await ids(water, { view: 'all', q })).toEqual([sent.id])
+  await secretary.take(id, 'release', { whom: call.second, reason: '不用来了' })
+  expect(await ids(housing, { view: 'all', q })).toEqual([])
+  for (const step of ['acknowledge', 'arrive']) await water.take(id, step)
+  await water.take(id, 'finish', { result: '疏通了' })
+  await secretary.take(id, 'rate', { solved: 'PARTLY', remark: '只给单位看' })
+  expect(await ids(water, { view: 'all', q }), 'while it lasts').toEqual([])
+  expect((await sent.follow()).line.slice(2).map((step) => step.note.zh)).toEqual([
+    '社区党支部已吹哨，请楚雄市水务局、楚雄市住房和城乡建设局一起来办。',
+    '楚雄市水务局已办完，社区党支部认为解决了一部分。',
+  ])
+  expect((await read(sent.id)).row.dueAt).toBe(dueAt)
+  expect(await place.inside((ctx) => ctx.get(sql`select answered_at from reports.report where id = ${sent.id}`))).toEqual({
+    answeredAt: null,
+  })
+  const body = { step: 'fix', answers: note, seen: 2 }
+  await urban.person.call(takeStep, { params: { ...at(urban), caseId: sent.id, entryId: crypto.randomUUID() }, body })
+  await expect(blow(sent.id), 'she would not hear of it').rejects.toThrow('没有这个编号')
+})
+
+test('an answer is in time or late, and what is late stays so when it is sent away', async () => {
+  setClock(new Date('2031-03-03T09:00:00+08:00'))
+  const [desk, unit] = [await deskAt(place, '派单员', city, 'ANY'), await deskAt(place, '住建员', city, 'HOUSING')]
+  const manhole = async () => {
+    const { id } = await report(place.stranger)
+    await desk.take(id, 'dispatch', { ...rubbish, category: 'C0101', to: 'HOUSING' })
+    return id
+  }
+  const [quick, slow, never] = [await manhole(), await manhole(), await manhole()]
+  later(1)
+  await unit.take(quick, 'tell', note)
+  later(2)
+  await unit.take(slow, 'tell', note)
+  await desk.take(never, 'recall', note)
+  await desk.take(never, 'reject', note)
+  const { all } = await desk.person.call(office.countReports, { params: at(desk) })
+  expect([all.counts.responded, all.counts.owed, Math.round((all.minutes ?? 0) / 60)]).toEqual([1, 3, 2])
+})
+
+test('one in twenty is drawn for a check', async () => {
+  const closing = { rows: [], county: '532301', openedOn: dayOf(new Date()) } as unknown as Whole
+  const drawn = await place.inside((ctx) =>
+    Promise.all(Array.from({ length: 4000 }, () => ofReports.brings(ctx, closing, 'close', {}, place.house.services))),
+  )
+  // Seven standard deviations.
+  expect(Math.abs(drawn.filter((answers) => answers['drawn']).length - 200)).toBeLessThan(97)
+})

@@ -1,0 +1,153 @@
+import { hash } from 'node:crypto'
+import * as office from '#contract/public-services/dispatch'
+import type { Operation, ReturnsOf } from '#contract/operation'
+import * as contract from '#contract/public-services/reports'
+import { locate } from '#modules/directory/organisations'
+import {
+  attempt,
+  type Call,
+  type Context,
+  DomainError,
+  done,
+  handle,
+  type Handled,
+  handleInSteps,
+  handleWithSecret,
+  type Services,
+  sql,
+  strangers,
+  wrong,
+} from '#platform'
+import { getBook, putBook } from './routingRules.ts'
+import { fileReport, join, sentBefore } from './submit.ts'
+import { answer, follow, withdraw } from './track.ts'
+import { sendLink } from './jobs.ts'
+import { count } from './statistics.ts'
+import { isPublic, listPublic, surroundings } from './public.ts'
+import { stored } from './row.ts'
+import { findToken, keptOfSecret, type NewToken, type Token } from './tokens.ts'
+import { unseal } from './unseal.ts'
+import { get, list, publish } from './worklist.ts'
+
+/** From one network in ten minutes. A village may share one; a phone that is asked to wait keeps its report and sends it later. */
+const mostOfNetwork = { report: 60, 'report file': 180 }
+/** Voice notes are kept as large as they come. */
+const mostADay = { files: 1500, voices: 100 }
+/** However many report, members sign in first (ADR 0044). Each takes a tenth of the time: reports with what follows from them, files, what is near. */
+const behindOthers = { atOnce: 1, mostWaiting: 100, givesWay: { restPerWork: 18 } }
+const filesBehindOthers = { atOnce: 1, mostWaiting: 20, givesWay: { restPerWork: 9 } }
+const nearBehindOthers = { atOnce: 1, mostWaiting: 50, givesWay: { restPerWork: 9 } }
+
+export function routes(services: Services): Handled[] {
+  const { files, secrets } = services
+
+  const throttle = (ctx: Context, kind: keyof typeof mostOfNetwork, network: string) =>
+    attempt(ctx, kind, secrets.passing(kind, network), mostOfNetwork[kind], 600)
+
+  /** Once for a token; whoever left a telephone is sent the link. */
+  async function once(
+    ctx: Context,
+    operation: Operation,
+    { network, origin }: Pick<Call<Operation>, 'network' | 'origin'>,
+    token: NewToken,
+    work: () => Promise<string>,
+  ) {
+    const before = await sentBefore(ctx, token)
+    if (before !== undefined) return { number: before }
+    await throttle(ctx, 'report', network)
+    const number = await work()
+    await sendLink(ctx, services, operation.id, origin, token, number)
+    return { number }
+  }
+
+  function byToken<O extends Operation>(operation: O, work: (ctx: Context, token: Token, call: Call<O>) => Promise<ReturnsOf<O>>): Handled {
+    const find = (ctx: Context, { params, caller }: Call<O>) =>
+      findToken(ctx, (params as unknown as { tokenId: string }).tokenId, caller.secret ?? '')
+    return handleWithSecret(
+      operation,
+      services,
+      async (ctx, call) => (await find(ctx, call))?.caseId,
+      async (ctx, call) => {
+        const token = await find(ctx, call)
+        if (token === undefined) throw new DomainError('NOT_FOUND')
+        return work(ctx, token, call)
+      },
+    )
+  }
+
+  return [
+    handleInSteps(
+      contract.putReportFile,
+      async ({ params: { fileId }, body, network }, within) => {
+        const bytes: unknown = body
+        if (!Buffer.isBuffer(bytes) || bytes.length === 0)
+          throw wrong('INVALID', 'body', '这个文件是空的，请重拍。', 'This file is empty; take another.')
+        const before = await within(async (ctx) => {
+          await throttle(ctx, 'report file', network)
+          await attempt(ctx, 'report files', secrets.passing('report files', network), mostADay.files, 86_400)
+          return files.find(ctx, fileId, { source: hash('sha256', bytes, 'buffer'), bytes: bytes.length }, strangers)
+        })
+        if (before !== undefined) return before
+        const prepared = await files.prepare(bytes, strangers)
+        // The name a phone gave it could say whose phone it is.
+        const name = prepared.mediaType.startsWith('image/') ? '照片' : '录音'
+        return within(async (ctx) => {
+          if (name === '录音') await attempt(ctx, 'report voices', secrets.passing('report voices', network), mostADay.voices, 86_400)
+          return files.put(ctx, fileId, name, prepared, strangers)
+        })
+      },
+      filesBehindOthers,
+    ),
+    handle(
+      contract.putReport,
+      (ctx, call) => {
+        const { secret, reporter, helped, ...sent } = call.body
+        const token = { id: call.params.tokenId, secret, reporter }
+        return once(ctx, contract.putReport, call, token, () =>
+          fileReport(ctx, services, token, { ...sent, source: helped ? 'HELPED' : 'PHONE' }),
+        )
+      },
+      behindOthers,
+    ),
+    handle(
+      contract.joinReport,
+      (ctx, call) => {
+        const token = { id: call.params.tokenId, ...call.body }
+        return once(ctx, contract.joinReport, call, token, async () =>
+          join(ctx, services, token, await ctx.get(stored(sql`r.id = ${call.params.caseId} and ${isPublic}`))),
+        )
+      },
+      behindOthers,
+    ),
+    byToken(contract.followReport, (ctx, token) => follow(ctx, services, token)),
+    byToken(contract.getFollowedFile, async (ctx, token, call) => {
+      const { before, after, line } = await follow(ctx, services, token)
+      const { fileId } = call.params
+      if (![...before, ...after, ...line.flatMap((entry) => entry.files)].some((file) => file.fileId === fileId))
+        throw new DomainError('NOT_FOUND')
+      call.answer.kept(await files.openHeld(ctx, fileId))
+    }),
+    byToken(contract.answerReport, (ctx, token, { params, body }) => done(answer(ctx, services, token, params.entryId, body))),
+    byToken(contract.replaceReportSecret, (ctx, { county, id }, { body }) =>
+      done(ctx.query(sql`update reports.token set secret_hash = ${keptOfSecret(body.secret)} where county = ${county} and id = ${id}`)),
+    ),
+    byToken(contract.withdrawReport, async (ctx, token) => ({ erased: await withdraw(ctx, services, token) })),
+    handle(contract.getSurroundings, (ctx, { body }) => surroundings(ctx, body), nearBehindOthers),
+    handle(contract.listPublicReports, (ctx, { query }) => listPublic(ctx, query)),
+    handle(contract.getPublicPhoto, async (ctx, call) => {
+      const { caseId, fileId } = call.params
+      await ctx.get(stored(sql`r.id = ${caseId} and ${isPublic} and ${fileId} = any(r.photo_ids)`))
+      call.answer.kept(await files.openHeld(ctx, fileId))
+    }),
+    handle(office.listReports, async (ctx, { node, query }) => list(ctx, services, await locate(ctx, node), query)),
+    handle(office.getReport, async (ctx, { node, params }) => get(ctx, services, await locate(ctx, node), params.caseId)),
+    handle(office.publishReport, (ctx, { node, params, body }) => done(publish(ctx, services, node, params.caseId, body))),
+    handle(office.unsealReporter, (ctx, { node, params }) => unseal(ctx, services, node, params.caseId)),
+    handle(office.countReports, async (ctx, { node, query }) => count(ctx, await locate(ctx, node), query.month), {
+      atOnce: 2,
+      mostWaiting: 100,
+    }),
+    handle(office.getBook, (ctx, { node }) => getBook(ctx, node)),
+    handle(office.putBook, (ctx, { node, body }) => putBook(ctx, node, body)),
+  ]
+}

@@ -1,0 +1,102 @@
+/** What lists and numbers keep of a report, read from its case after each step. */
+import { placeName } from '#modules/directory/agencies'
+import type { Whole } from '#modules/core/cases'
+import { type Context, type RawBuilder, type Sentence, type Projection, sql } from '#platform'
+import { dueHere, momentHere, type Spot, stateOf, waitsFor } from '#procedures'
+import { findProcedure } from '#procedures/definitions'
+
+export interface Stored {
+  county: string
+  id: string
+  number: string
+  areaCode: string
+  category: string
+  ownership: string
+  source: string
+  address: string
+  spot: Spot | null
+  state: string
+  isOpen: boolean
+  repeats: number
+  withdrawn: boolean
+  forwarded: number
+  others: number
+  shownArea: string | null
+  summary: string
+  photoIds: string[]
+}
+
+export const stored = (which: RawBuilder<unknown>) => sql<Stored>`select * from reports.report r where ${which}`
+
+/** @throws DomainError NOT_FOUND */
+export const rowOf = (ctx: Context, { county, id }: Pick<Whole, 'county' | 'id'>): Promise<Stored> =>
+  ctx.get(stored(sql`county = ${county} and id = ${id}`))
+
+/** SQL: is `r` the report with this number, however it was spaced? */
+export const hasNumber = (county: string, typed: string): RawBuilder<unknown> =>
+  sql`r.county = ${county} and r.id = (select k.id from cases.case k where k.county = ${county} and k.number = ${typed.replaceAll(/\D/g, '')})`
+
+/** Nobody has said yet that it is done: others can join it. */
+export const unfixed = ['NEW', 'ASSIGNED', 'JOINT', 'POSTPONED']
+export const fixed = ['FIXED', 'CHECK', 'CONFIRMED', 'UNCONFIRMED']
+/** Neither shown nor counted in a rate. */
+export const setAside = ['REJECTED', 'REFERRED', 'INVALID', 'ELSEWHERE', 'DUPLICATE', 'WITHDRAWN']
+
+export const stateWords = (state: string): Sentence => findProcedure('report')?.states[state]?.words ?? { zh: state, en: state }
+
+/** SQL: names in the row `r`. */
+export const areaName = (code: RawBuilder<unknown>) => sql`(select a.short_name from areas.area a where a.code = ${code} collate "default")`
+export const unitName = placeName(sql`r.unit_id`)
+
+/** SQL: does the area in this column lie in that one? */
+export function liesIn(column: RawBuilder<unknown>, area: string): RawBuilder<unknown> {
+  const stem = area.replace(/(0{10}|0{8}|0{6}|000)$/, '')
+  return sql`${column} between ${stem.padEnd(12, '0')} and ${stem.padEnd(12, '9')}`
+}
+
+/** When the time runs out where it stands; a day ends at midnight in Asia/Shanghai. */
+export function dueAt({ defined, life }: Pick<Whole, 'defined' | 'life'>): Date | null {
+  const day = dueHere(defined, life)?.day
+  return momentHere(defined, life) ?? (day === undefined ? null : new Date(`${day}T23:59:59+08:00`))
+}
+
+/** What an agency had to see to when it was closed stands in the lists of its successor. */
+export const followClosings: Projection = {
+  name: 'reports.followClosings',
+  listens: ['agencies.agency.closed'],
+  async apply(ctx, events) {
+    for (const { nodeId, data } of events)
+      for (const column of [sql`unit_id`, sql`holder_id`])
+        await ctx.query(sql`update reports.report set ${column} = ${String(data['into'])} where is_open and ${column} = ${nodeId}`)
+  },
+  // Rows are corrected in place; reading the same events again changes nothing.
+  async reset() {},
+}
+
+/** The columns that follow from the time line. */
+export function standing(whole: Whole) {
+  const { defined, life, rows, offices, closedOn } = whole
+  const taken = (...steps: string[]) => rows.filter(({ step }) => steps.includes(step))
+  const [side = ''] = waitsFor(defined, life).keys()
+  const lastWord = taken('confirm', 'reopen', 'dispute', 'rework').at(-1)
+  const state = stateOf(life)
+  const isGiven = !['NEW', 'JOINT', ...setAside].includes(state)
+  return {
+    state,
+    isOpen: closedOn === null,
+    entries: rows.length,
+    movedAt: rows.at(-1)?.at,
+    mentions: life.answers['mentions'],
+    category: life.answers['category'],
+    ownership: life.answers['ownership'],
+    holderId: offices.get(side)?.id ?? null,
+    dueAt: dueAt(whole),
+    unit: isGiven ? life.answers['to'] : null,
+    unitId: isGiven ? offices.get('unit')?.id : null,
+    answeredAt: taken('tell', 'postpone', 'fix').find((row) => row.side === 'unit')?.at,
+    handovers: taken('notOurs', 'doubt', 'recall').length,
+    reopened: taken('reopen', 'dispute').length > 0,
+    solved: lastWord && lastWord.step === 'confirm',
+    verdict: life.answers['verdict'] ?? null,
+  }
+}

@@ -1,0 +1,192 @@
+/** Who reported stays unknown, whoever looks wherever; and what strangers send does no harm. */
+import { randomUUID } from 'node:crypto'
+import sharp from 'sharp'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import * as cases from '#contract/core/cases'
+import * as office from '#contract/public-services/dispatch'
+import * as contract from '#contract/public-services/reports'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { setClock, sql } from '#platform'
+import { filesIn, tablesWith } from '../../../test/leakMarkers.ts'
+import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { asReport, city, community, drawGrid, meToo, newToken, photoOf, report, sendFile } from '../../../test/reporting.ts'
+
+let place: OpenTestHouse
+let centre: Desk, head: Desk, urban: Desk, mayor: Desk
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  await drawGrid(place)
+  centre = await deskAt(place, '起晓燕', city, 'ANY')
+  head = await deskAt(place, '李春华', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(place, '罗有才', city, 'URBAN')
+  mayor = await deskAt(place, '钱大有', city, undefined, 'AGENCY_HEAD')
+})
+afterAll(() => place.close())
+
+const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
+const reporter = { name: '金丝雀', phone: '19877665544' }
+const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
+const shown = async (area = community) => (await place.stranger.call(contract.listPublicReports, { query: { area } })).items
+
+test('name, telephone, account, device, network and camera of a reporter who is signed in stand nowhere', async () => {
+  const member = await place.signIn('MEMBER', '甲村党支部')
+  const own = [member.accountId, member.postId, member.headers['x-device-id'] ?? '']
+  const before = await tablesWith(place.url, own)
+  const photo = await photoOf('green')
+    .withExif({ IFD0: { Model: 'CANARY-CAMERA' } })
+    .toBuffer()
+  expect(photo.includes('CANARY-CAMERA')).toBe(true)
+  const fileIds = [await sendFile(member, Buffer.concat([photo, Buffer.from('<script>CANARY-TAIL')]))]
+  const mine = await report(member, { what: '我是金丝雀，电话19877665544、198 7766 5544，桥头有垃圾', fileIds, reporter })
+  await member.call(contract.putReport, { ...asReport(), from: '203.0.113.77' })
+  await centre.take(mine.id, 'dispatch', rubbish)
+  await urban.take(mine.id, 'fix', { note: '已清运' })
+  await mine.say({ step: 'reopen', note: '金丝雀说还在' })
+  await place.catchUp()
+  const canaries = [reporter.name, reporter.phone, '7766 5544', 'CANARY-', '203.0.113.77', mine.token.secret]
+  expect(await tablesWith(place.url, ['桥头有垃圾']), 'the search finds what is there').toEqual(['reports.report'])
+  expect(await tablesWith(place.url, canaries)).toEqual([])
+  expect(await tablesWith(place.url, own)).toEqual(before)
+  expect(before.filter((table) => /event|audit|file|cases|reports/.test(table))).toEqual([])
+  const read = [
+    await shown(),
+    await centre.person.call(office.getReport, at(centre, mine.id)),
+    await urban.person.call(cases.revealCase, { ...at(urban, mine.id), purpose: '核对' }),
+  ]
+  for (const content of [Buffer.from(JSON.stringify(read)), ...(await filesIn(place.dataDir))])
+    expect(canaries.filter((canary) => content.includes(canary))).toEqual([])
+})
+
+test('whoever left a telephone gets the link, and a message at each step', async () => {
+  const mine = await report(place.stranger, { reporter: { phone: '19800000001' } })
+  await meToo(place.stranger, mine.id, '19800000002')
+  await centre.take(mine.id, 'dispatch', rubbish)
+  await doAdded(place.house, 'reports.tellHolders')
+  for (const to of ['19800000001', '19800000002'])
+    await expect
+      .poll(() => place.messages.filter(({ phone }) => phone === to).map(({ text }) => text))
+      .toEqual([expect.stringMatching(/\/snap\/.*#/), expect.stringContaining('办理中')])
+})
+
+test('two people open who reported, once and for one reason, and she sees that they did', async () => {
+  const mine = await report(place.stranger, { reporter })
+  await centre.take(mine.id, 'dispatch', rubbish)
+  const asked = { ...at(centre, mine.id), purpose: '涉及人身安全' }
+  const refusal = async (desk: Desk, more = {}) =>
+    (await desk.person.refusal(office.unsealReporter, { ...asked, ...at(desk, mine.id), ...more })).code
+  expect([await refusal(urban), await refusal(centre)]).toEqual(['WRONG_STATE', 'AGREEMENT_NEEDED'])
+  const agreementId = (await head.person.call(listAgreements)).others[0]?.id ?? ''
+  await head.person.call(decideAgreement, { params: { agreementId }, body: { agreed: true } })
+  expect([await refusal(head), await refusal(centre, { purpose: '好奇' })]).toEqual(['AGREEMENT_NEEDED', 'AGREEMENT_NEEDED'])
+  expect(await centre.waiting()).toContain('已同意查看反映人')
+  expect(await centre.person.call(office.unsealReporter, asked)).toEqual(reporter)
+  expect(await refusal(centre)).toBe('AGREEMENT_NEEDED')
+  expect((await mine.follow()).unsealed).toMatchObject([{ office: '楚雄市政务服务管理局', purpose: asked.purpose }])
+})
+
+test('a complaint is read by the discipline office alone, and by the next one where it names somebody there', async () => {
+  const [county, prefecture] = [
+    await deskAt(place, '高正清', city, 'DISCIPLINE'),
+    await deskAt(place, '州里人', '532300000000', 'DISCIPLINE'),
+  ]
+  const { id, number } = await report(place.stranger, { what: '钱大有收好处', category: 'E0102', reporter })
+  expect(await county.waiting()).toEqual(['检举控告：纪委监委已收到'])
+  expect((await shown()).map((one) => one.id)).not.toContain(id)
+  for (const where of [mayor, county]) {
+    expect((await mayor.person.ask(cases.getCase, at(where, id))).status).toBe(404)
+    for (const query of [{ q: number }, { view: 'all' }, { view: 'open' }] as const)
+      expect((await mayor.person.call(cases.listCases, { params: { organisationId: where.organisationId }, query })).items).toEqual([])
+  }
+  await county.person.refusal(office.unsealReporter, { ...at(county, id), purpose: '核实检举' })
+  expect(JSON.stringify(await mayor.person.call(listAgreements))).not.toContain('核实检举')
+  const moved = await deskAt(place, '钱大有', city, 'DISCIPLINE')
+  expect((await moved.person.ask(cases.getCase, at(moved, id))).status, 'also in a new post').toBe(404)
+  const misfiled = await report(place.stranger, { what: '高 正清不办事' })
+  await centre.take(misfiled.id, 'divert')
+  expect([await prefecture.waiting(), (await misfiled.follow()).category]).toEqual([['检举控告：纪委监委已收到'], 'PERSON'])
+  expect(JSON.stringify(await centre.person.call(office.getReport, at(centre, misfiled.id)))).not.toContain('正清')
+})
+
+test('the public and whoever joins read no words, photo or house until the centre has looked', async () => {
+  const { stranger } = place
+  const fileId = await sendFile(stranger, await photoOf('grey').toBuffer())
+  const { id } = await report(stranger, { what: '王八蛋乱倒垃圾', address: '3栋', spot: [101.52137, 25.05311], fileIds: [fileId] })
+  const { follow, token } = await meToo(stranger, id)
+  const photo = async () => [
+    (await stranger.ask(contract.getPublicPhoto, { params: { caseId: id, fileId } })).status,
+    (await stranger.ask(contract.getFollowedFile, { ...token, params: { ...token.params, fileId } })).status,
+  ]
+  expect((await shown())[0]).toMatchObject({ id, spot: [101.522, 25.054], summary: '', others: 1 })
+  expect(JSON.stringify(await follow())).not.toMatch(/乱倒|3栋/)
+  expect(await photo()).toEqual([404, 404])
+  await centre.person.call(office.publishReport, { ...at(centre, id), body: { summary: '王八蛋乱倒垃圾', photoIds: [fileId] } })
+  expect([(await shown())[0]?.summary, await photo()]).toEqual(['***乱倒垃圾', [200, 200]])
+  await centre.take((await report(stranger, { areaCode: '532301102210', spot: [101.55, 25.1] })).id, 'dispatch', rubbish)
+  expect(await shown('532301102210')).toMatchObject([{ areaName: '东瓜镇', spot: null }])
+  expect(await shown('532301102203'), 'asking village by village tells nothing').toEqual(await shown('532301102210'))
+})
+
+test('whoever would read it at the centre is not told of in it; and whoever joins learns neither minute nor village', async () => {
+  const { stranger } = place
+  expect(await (await report(stranger, { address: '李春华家门口' })).follow()).toMatchObject({ category: 'PERSON', phone: '12388' })
+  const fileId = await sendFile(stranger, await photoOf('pink').toBuffer())
+  const mine = await report(stranger, { areaCode: '532301102203', fileIds: [fileId] })
+  const station = await deskAt(place, '村里人', '532301102203')
+  await centre.take(mine.id, 'dispatch', { ...rubbish, to: 'VILLAGE' })
+  const { areaName, line, before } = await mine.follow()
+  const read = JSON.stringify(await (await meToo(stranger, mine.id)).follow())
+  expect([areaName, line[0]?.at ?? ''].filter((part) => read.includes(part))).toEqual([])
+  expect(await station.refused(mine.id, 'fix', { note: '好了', after: before }), 'her photo is no after-photo').toBe('body.answers.after')
+})
+
+test('what cannot be taken is refused at its field; a turned photo stands upright; a secret can be replaced', async () => {
+  const { stranger } = place
+  const faults = { what: '', fileIds: Array.from({ length: 30 }, () => randomUUID()), spot: [116.4, 39.9], areaCode: city, category: 'X' }
+  for (const [field, value] of Object.entries(faults))
+    expect((await stranger.refusal(contract.putReport, asReport({ [field]: value }))).fields[0]?.path).toBe(`body.${field}`)
+  const turned = await photoOf('red').withMetadata({ orientation: 6 }).toBuffer()
+  await expect(sendFile(stranger, Buffer.from('\0\0\0\x18ftypheic'))).rejects.toThrow('HEIC')
+  await expect(sendFile(stranger, turned.subarray(0, 200))).rejects.toThrow('FILE_NOT_READABLE')
+  await expect(sendFile(stranger, Buffer.from('%PDF-1.4'))).rejects.toThrow('FILE_TYPE_REFUSED')
+  const fileId = await sendFile(stranger, turned)
+  const { token, follow } = await report(stranger, { fileIds: [fileId] })
+  await expect(report(stranger, { what: '偷别人的照片', fileIds: [fileId] })).rejects.toThrow('FILE_MISSING')
+  const { secret } = newToken()
+  await stranger.call(contract.replaceReportSecret, { ...token, body: { secret } })
+  await expect(follow()).rejects.toThrow('NOT_FOUND')
+  const kept = await stranger.call(contract.getFollowedFile, { secret, params: { ...token.params, fileId } })
+  expect(await sharp(kept as Buffer).metadata()).toMatchObject({ width: 60, height: 80 })
+  const direct = {
+    params: { caseId: randomUUID() },
+    body: { procedure: 'report', version: 1, areaCode: community, answers: { category: 'E0102' } },
+  }
+  expect((await urban.person.refusal(cases.openMyCase, direct)).fields[0]?.path, 'never in the name of an account').toBe('body.procedure')
+})
+
+test('a burst from one network is asked to wait, and others are not', async () => {
+  // At the beginning of a window.
+  setClock(new Date(Math.ceil(Date.now() / 600_000) * 600_000 + 1000))
+  const statuses = []
+  for (let n = 0; n < 62; n += 1)
+    statuses.push((await place.stranger.ask(contract.putReport, { ...asReport(), from: '198.51.100.9' })).status)
+  expect(statuses.slice(58)).toEqual([200, 200, 429, 429])
+  await report(place.stranger)
+})
+
+test('half a year after the end, who reported and the exact spot are forgotten', async () => {
+  const { id, token } = await report(place.stranger, { reporter, spot: [101.52, 25.05] })
+  await centre.take(id, 'elsewhere', { owner: '供电局', note: '是电杆' })
+  setClock(new Date(Date.now() + 20 * 86_400_000))
+  await doWhole(place.house, 'cases.keepTime')
+  async function keptAfter(days: number) {
+    setClock(new Date(Date.now() + days * 86_400_000))
+    await doWhole(place.house, 'reports.forgetOld')
+    const kept = sql`select from reports.reporter where id = ${token.params.tokenId} union all select from reports.report where id = ${id} and spot is not null`
+    return (await place.inside((ctx) => ctx.query(kept))).length
+  }
+  expect([await keptAfter(170), await keptAfter(12)]).toEqual([2, 0])
+})

@@ -1,0 +1,64 @@
+/** Response, resolution and satisfaction. Each count is one condition, which also lists what was counted. Source: domain.md §5.3. */
+import { actsAsCounty } from '#modules/directory/areas'
+import { type countReports, reportCounts } from '#contract/public-services/dispatch'
+import type { ReturnsOf } from '#contract/operation'
+import { type Context, type Node, type RawBuilder, sql } from '#platform'
+import { categoryOf } from '#procedures/reports'
+import { addMonths, dayOf } from '#rules'
+import { isCentre, readsAt, seenFrom } from './places.ts'
+import { areaName, setAside } from './row.ts'
+
+/** Once somebody has said “not solved”, nothing that an office does takes it out of the rates. */
+const counts = sql`(r.solved is false or (r.state <> all(${setAside}::text[]) and not r.withdrawn))`
+
+/** SQL, of the row `r`. */
+export const countedAs = (now: Date): Record<(typeof reportCounts)[number], RawBuilder<unknown>> => ({
+  received: sql`true`,
+  excluded: sql`not ${counts}`,
+  running: sql`${counts} and r.is_open`,
+  // Nor is a time that was missed undone by sending it away afterwards.
+  owed: sql`((${counts} and (r.answered_at is not null or r.answer_by < ${now})) or r.answer_by < coalesce(r.answered_at, r.moved_at))`,
+  responded: sql`${counts} and r.answered_at <= r.answer_by`,
+  judged: sql`${counts} and r.solved is not null`,
+  solved: sql`${counts} and r.solved`,
+  silent: sql`r.state = 'UNCONFIRMED' and r.solved is null`,
+  rated: sql`${counts} and (r.verdict is not null or not r.solved)`,
+  satisfied: sql`${counts} and r.solved and r.verdict in ('GOOD', 'FAIR')`,
+  reopened: sql`r.reopened`,
+  handedOver: sql`r.handovers > 0`,
+  repeated: sql`r.repeats > 0`,
+})
+
+/** SQL: was `r` reported in this month, Asia/Shanghai? The running one unless told. */
+export const isOfMonth = ({ now }: Context, month = dayOf(now).slice(0, 7)): RawBuilder<unknown> =>
+  sql`r.made_at >= ${`${month}-01T00:00+08`}::timestamptz and r.made_at < ${`${addMonths(`${month}-01`, 1)}T00:00+08`}::timestamptz`
+
+type Numbers = ReturnsOf<typeof countReports>
+
+/** A centre or a local party committee counts its county, prefecture or province, by the areas one level down; every other office what it sees. */
+export async function count(ctx: Context, node: Node, month: string | undefined): Promise<Numbers> {
+  const stem = node.county.replace(/(00)+$/, '')
+  const among =
+    node.kind === 'LOCAL_COMMITTEE' || (await isCentre(ctx, node))
+      ? sql`r.county = any(array(select left(code, 6) from areas.area where ${actsAsCounty('area')} and starts_with(code, ${stem})))`
+      : sql`r.county = ${node.county} and ${await seenFrom(ctx, node)}`
+  const counted = countedAs(ctx.now)
+  const each = reportCounts.map((name) => sql`${sql.lit(name)}, count(*) filter (where ${counted[name]})`)
+  const rows = await ctx.query(sql<Omit<Numbers['all'], 'name'> & { by: number; name: string | null }>`
+    select g.*, ${areaName(sql`g.key`)} as name from (
+      select grouping(r.below, r.category) as by, coalesce(r.below, r.category, '') as key, json_build_object(${sql.join(each)}) as counts,
+        percentile_cont(0.5) within group (order by date_part('epoch', r.answered_at - r.made_at) / 60) as minutes
+      from (select r.*, rpad(left(r.area_code, ${stem.length === 6 ? 9 : stem.length + 2}), 12, '0') as below
+        from reports.report r where ${among} and ${isOfMonth(ctx, month)}) r
+      group by grouping sets ((r.below), (r.category), ())) g order by g.key`)
+  const [areas = [], categories = [], [all] = []] = [1, 2, 3].map((set) =>
+    rows.flatMap(({ by, name, ...row }) =>
+      by === set ? [{ ...row, name: by === 2 ? categoryOf(row.key).words : { zh: name ?? '', en: name ?? '' } }] : [],
+    ),
+  )
+  const opens = stem.length === 6 && node.kind !== 'LOCAL_COMMITTEE' && readsAt(ctx, node)
+  const again = sql<Numbers['repeats'][number]>`
+    select r.area_code, ${areaName(sql`r.area_code`)} as area_name, r.category, count(*)::int, max(r.repeats) + 1 as most
+    from reports.report r where ${among} and ${isOfMonth(ctx, month)} and ${counted.repeated} group by 1, 3 order by 1, 3`
+  return { all: all as Numbers['all'], areas, categories, repeats: opens ? await ctx.query(again) : [], opens }
+}

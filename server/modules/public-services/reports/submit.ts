@@ -1,0 +1,205 @@
+/** Receiving a report, from whatever source: once, in nobody's name, and at the right door. */
+import { randomUUID } from 'node:crypto'
+import { openWithPast, readWhole, type Whole } from '#modules/core/cases'
+import { cut } from '#contract/characters'
+import type { BodyOf } from '#contract/operation'
+import type { putReport, sources } from '#contract/public-services/reports'
+import {
+  cannot,
+  type Context,
+  DomainError,
+  holdStrangersFiles,
+  insert,
+  inTurn,
+  type RawBuilder,
+  sql,
+  wrong,
+  type Services,
+} from '#platform'
+import type { Answers, Attached, Spot } from '#procedures'
+import { aboutPerson, categories, other, propose, termOf, withoutNumbers } from '#procedures/reports'
+import { dayOf } from '#rules'
+import { disciplineFor, judge, typedIn } from './accused.ts'
+import { bookOf } from './routingRules.ts'
+import { type Area, findArea, shownPlace, usualOwnership } from './places.ts'
+import { standing, type Stored, stored, unfixed } from './row.ts'
+import { addToken, keptOfSecret, type Keys, type NewToken, seeing, unsigned } from './tokens.ts'
+
+export type Sent = Omit<BodyOf<typeof putReport>, 'secret' | 'reporter' | 'helped'> & { source: (typeof sources)[number] }
+
+const unplaced = () => wrong('INVALID', 'body.areaCode', '请选一下在哪个村（社区）或乡镇。', 'Choose the village, community or township.')
+
+/** The number that this token follows, if it was sent before. @throws DomainError ID_TAKEN with another secret, and once it was withdrawn */
+export async function sentBefore(ctx: Context, { id, secret }: NewToken): Promise<string | undefined> {
+  const [, before] = await Promise.all([
+    inTurn(ctx, `token ${id}`),
+    ctx.find(sql<{ number: string | null; secretHash: Buffer }>`
+      select secret_hash, (select k.number from cases.case k where k.id = t.case_id) as number from reports.token t where id = ${id}`),
+  ])
+  if (before === undefined) return undefined
+  if (before.number === null || !before.secretHash.equals(keptOfSecret(secret))) throw new DomainError('ID_TAKEN')
+  return before.number
+}
+
+/** Files that were sent for this, which are kept from now on. @throws DomainError FILE_MISSING: the phone sends them and tries again */
+export async function attach(ctx: Context, fileIds: readonly string[]): Promise<Attached[]> {
+  const held = await holdStrangersFiles(ctx, fileIds)
+  if (held.filter(({ mediaType }) => mediaType.startsWith('audio/')).length > 1)
+    throw wrong('INVALID', 'body.fileIds', '只能带一段录音。', 'One voice note at most.')
+  return [...new Set(fileIds)].map((fileId) => {
+    const file = held.find(({ id }) => id === fileId)
+    if (file === undefined)
+      throw wrong('FILE_MISSING', 'body.fileIds', '照片还没有传上来，请先上传。', 'A photo has not arrived; send it first.')
+    return { fileId, name: file.name, mediaType: file.mediaType }
+  })
+}
+
+/**
+ * A report under a token that `sentBefore` does not know. The same photos with the same words join the report that is open; a category that has ended
+ * becomes “other”.
+ * @returns its number @throws DomainError INVALID, FILE_MISSING
+ */
+export async function fileReport(ctx: Context, keys: Services, token: NewToken, sent: Sent): Promise<string> {
+  const [what = '', address = '', called = ''] = [sent.what, sent.address, sent.called].map((words) => unsigned(words, token.reporter))
+  const { category: chosen = propose(what).category, fileIds, source, spot = null } = sent
+  if (what === '' && fileIds.length === 0 && source !== 'PARTNER')
+    throw wrong('INVALID', 'body.what', '请拍一张照片，或者说一句怎么回事。', 'Take a photo, or say what is wrong.')
+  if (chosen !== aboutPerson && !categories.some(({ code }) => code === chosen))
+    throw wrong('INVALID', 'body.category', '没有这个类别，请从列出的里面选。', 'There is no such category; choose from the list.')
+  const area = await findArea(ctx, sent)
+  if (area === undefined) throw unplaced()
+  const county = area.code.slice(0, 6)
+  const { mentions, ...judged } = await judge(
+    ctx,
+    area.code,
+    typedIn({ what: sent.what, address: sent.address, called: sent.called }),
+    token.reporter?.name,
+  )
+  const isComplaint = chosen === aboutPerson || judged.isComplaint
+  // Whoever draws a grid must not choose who reads a complaint.
+  if (isComplaint && sent.areaCode === undefined) throw unplaced()
+  const ofAll = sql<{ photoHash: Buffer | null }>`
+    select sha256(string_agg(sha256, '' order by sha256)) as photo_hash from platform.file where id = any(${fileIds}::uuid[]) having count(*) = ${fileIds.length}`
+  const photoHash = fileIds.length === 0 ? undefined : (await ctx.find(ofAll))?.photoHash
+  if (photoHash && !isComplaint) {
+    await inTurn(ctx, `photo ${photoHash.toString('hex')}`)
+    const same = await ctx.find(
+      stored(
+        sql`county = ${county} and is_open and photo_hash = ${photoHash} and area_code = ${area.code} and words = ${beginningOf(what)} 
+          and address = ${beginningOf(address)} and state = any(${unfixed}::text[])`,
+      ),
+    )
+    if (same !== undefined && (await saysAll(ctx, keys, same, what))) return join(ctx, keys, token, same)
+  }
+  // A unit that finds a telephone in the words knows whom to lean on.
+  const kept = isComplaint ? String : withoutNumbers
+  const said = Object.entries({
+    what: kept(what),
+    address: kept(address),
+    called: kept(called),
+    photos: await attach(ctx, fileIds),
+  }).filter(([, { length }]) => length > 0)
+  const category = termOf(await bookOf(ctx, county), chosen).ended ? other : chosen
+  const whole = isComplaint
+    ? await openComplaint(ctx, keys, area, Object.fromEntries(said))
+    : await openReport(ctx, keys, area, { ...Object.fromEntries(said), category, mentions }, { source, spot, photoHash })
+  await addToken(ctx, keys, token, { county, caseId: whole.id, part: 'REPORTED' })
+  return whole.number
+}
+
+/** 我也遇到. However many join, it stays one report with the same time. @returns its number @throws DomainError WRONG_STATE */
+export async function join(ctx: Context, keys: Keys, token: NewToken, { county, id, number }: Stored): Promise<string> {
+  ctx.hurry()
+  const joined = await ctx.find(sql`
+    update reports.report set others = others + 1 where county = ${county} and id = ${id} and state = any(${unfixed}::text[]) returning id`)
+  if (joined === undefined)
+    throw cannot(
+      'WRONG_STATE',
+      '这件事已经办过了。问题还在，请重新反映。',
+      'This has been dealt with. If it is still there, report it anew.',
+    )
+  await addToken(ctx, keys, token, { county, caseId: id, part: 'JOINED' })
+  return number
+}
+
+const mostListed = 200
+const beginningOf = (words: unknown): string => (typeof words === 'string' ? cut(withoutNumbers(words), mostListed) : '')
+/** A cut falls between whole signs, and one sign can be many characters long: so whatever is half as long is doubted. */
+export const mayBeCut = (beginning: string): boolean => beginning.length > mostListed / 2
+
+/** Its row has only the beginning. */
+async function saysAll(ctx: Context, keys: Services, { id }: Stored, what: string): Promise<boolean> {
+  if (beginningOf(what) === withoutNumbers(what)) return true
+  const { rows } = await seeing(ctx, id, (part) => readWhole(part, keys, sql`k.id = ${id}`))
+  return rows[0]?.answers['what'] === withoutNumbers(what)
+}
+
+function openCase(ctx: Context, keys: Services, procedure: string, area: Area, said: Answers): Promise<Whole> {
+  const id = randomUUID()
+  const answers = { ...said, village: area.name }
+  const opening = {
+    id: randomUUID(),
+    step: 'open',
+    side: 'reporter',
+    nodeId: null,
+    accountId: null,
+    byName: null,
+    on: dayOf(ctx.now),
+    answers,
+  }
+  return seeing(ctx, id, (part) => openWithPast(part, keys, { id, organisation: null, procedure, areaCode: area.code, rows: [opening] }))
+}
+
+const openComplaint = async (ctx: Context, keys: Services, area: Area, said: Answers): Promise<Whole> =>
+  openCase(ctx, keys, 'complaint', area, { ...said, ...(await disciplineFor(ctx, area.code, said)) })
+
+/** @param beside columns of its row */
+async function openReport(
+  ctx: Context,
+  keys: Services,
+  area: Area,
+  said: Answers,
+  beside: { spot: Spot | null } & Record<string, unknown>,
+): Promise<Whole> {
+  const whole = await openCase(ctx, keys, 'report', area, said)
+  const { county, id, number } = whole
+  await ctx.query(
+    insert('reports.report', {
+      county,
+      id,
+      number,
+      ...standing(whole),
+      ...(await shownPlace(ctx, area.code, beside.spot)),
+      ...beside,
+      areaCode: area.code,
+      ownership: usualOwnership(area.code),
+      words: beginningOf(said['what']),
+      address: beginningOf(said['address']),
+      madeAt: ctx.now,
+    }),
+  )
+  return whole
+}
+
+/**
+ * What was told in another case goes on in a new one, judged for the place where it lands.
+ * @param tokens SQL: those that follow it from now on @param beside columns of its row; null: it is a complaint
+ */
+export async function openAnew(
+  ctx: Context,
+  keys: Services,
+  area: Area,
+  { category, village: _village, mentions: _mentions, ...told }: Answers,
+  tokens: RawBuilder<unknown>,
+  beside: ({ spot: Spot | null } & Record<string, unknown>) | null,
+): Promise<Whole> {
+  const { isComplaint, mentions } = await judge(ctx, area.code, typedIn(told))
+  const whole =
+    beside === null || isComplaint
+      ? await openComplaint(ctx, keys, area, told)
+      : await openReport(ctx, keys, area, { ...told, category, mentions }, beside)
+  // Whoever only joined reads no complaint.
+  const may = whole.procedure === 'report' ? sql`true` : sql`part = 'REPORTED'`
+  await ctx.query(sql`update reports.token set case_id = ${whole.id} where ${tokens} and ${may}`)
+  return whole
+}

@@ -1,0 +1,21 @@
+import { sources } from '#contract/public-services/reports'
+import type { Placement } from '#platform'
+
+const byCounty = { placement: 'distributed', by: 'county' } as const
+
+export const tables: Placement[] = [
+  {
+    table: 'reports.report',
+    ...byCounty,
+    open: 'things and places, nothing of who reported; strangers read its public columns',
+    values: { source: sources },
+  },
+  {
+    table: 'reports.token',
+    ...byCounty,
+    open: 'hashes of random secrets; read before anybody is known',
+    values: { part: ['REPORTED', 'JOINED', 'INHERITED'] },
+  },
+  { table: 'reports.reporter', ...byCounty, sealed: [{ column: 'sealed' }] },
+  { table: 'reports.book', ...byCounty, open: 'rules of a county, with the official who published them' },
+]

@@ -1,0 +1,96 @@
+/** A report in plain words: what was said, who has it until when, and what each step brought. The same for residents and offices. */
+import type { z } from 'zod'
+import type { Whole } from '#modules/core/cases'
+import type { Case } from '#contract/core/cases'
+import type { ReportStory } from '#contract/public-services/reports'
+import type { Sentence } from '#platform'
+import { type Answers, type Chosen, filesIn, momentHere, sinceHere, stateOf, type Time, timeInWords } from '#procedures'
+import { dayInWords, dayOf } from '#rules'
+import { dueAt } from './row.ts'
+
+const same = (words: string): Sentence => ({ zh: words, en: words })
+const textOf = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
+const timeIn = ({ time, timeIn: unit }: Answers): Sentence => timeInWords({ n: time, unit } as Time)
+
+/** 12月25日 14:05, Asia/Shanghai. */
+function momentInWords(moment: Date): Sentence {
+  const { zh, en } = dayInWords(dayOf(moment))
+  const time = new Date(moment.getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
+  return { zh: `${zh} ${time}`, en: `${en}, ${time}` }
+}
+
+function noteOf({ defined, life }: Whole, answers: Answers): Sentence {
+  const { unit, committee } = answers as Partial<Record<string, Chosen>>
+  const { note, owner, until, village, verdict } = answers as Partial<Record<string, string>>
+  const day = until && dayInWords(until, life.entries[0]?.on)
+  const parts = [
+    verdict && defined.forms['verdict']?.['verdict']?.options?.[verdict],
+    note && same(note),
+    village && same(village),
+    owner && { zh: `请找：${owner}`, en: `Please ask: ${owner}` },
+    day && { zh: `${day.zh}前办好`, en: `To be done by ${day.en}` },
+    unit && { zh: `交给${unit.name}，限${timeIn(answers).zh}`, en: `Given to ${unit.name}, within ${timeIn(answers).en}` },
+    committee && { zh: `由${committee.name}召集各单位商定`, en: `${committee.name} calls the units together` },
+  ].filter((part) => typeof part === 'object')
+  return { zh: parts.map(({ zh }) => zh).join('\n'), en: parts.map(({ en }) => en).join('\n') }
+}
+
+/** @param inDays no minute is told */
+export function nowOf(whole: Whole, { waitsFor: [who] }: z.output<typeof Case>, inDays = false): Sentence | null {
+  const { defined, life } = whole
+  const due = dueAt(whole)
+  if (due === null) return null
+  const by = inDays || momentHere(defined, life) === undefined ? dayInWords(dayOf(due)) : momentInWords(due)
+  if (who === undefined) return { zh: `${by.zh}后结案。`, en: `It is closed after ${by.en}.` }
+  if (stateOf(life) === 'FIXED')
+    return { zh: `请${who.name.zh}在${by.zh}前看看是不是真解决了。`, en: `Until ${by.en}, ${who.name.en} can say whether it is solved.` }
+  const has = { zh: `${who.name.zh}应在${by.zh}前办理`, en: `${who.name.en} is to act by ${by.en}` }
+  if (inDays || stateOf(life) !== 'ASSIGNED') return { zh: `${has.zh}。`, en: `${has.en}.` }
+  const [since, time] = [momentInWords(new Date(sinceHere(life)[0]?.at ?? 0)), timeIn(life.answers)]
+  return { zh: `${has.zh}：自${since.zh}起${time.zh}。`, en: `${has.en}: ${time.en} from ${since.en}.` }
+}
+
+/** All that its reporter has said, at first and later, as one opening. */
+export function toldIn({ rows }: Pick<Whole, 'rows'>): Answers {
+  const own = rows.filter(({ side, answers }) => side === 'reporter' && answers['other'] === undefined).map(({ answers }) => answers)
+  return {
+    ...own[0],
+    what: own
+      .map(({ what, note }) => textOf(what ?? note))
+      .join('\n')
+      .trim(),
+    photos: own.flatMap(filesIn),
+  }
+}
+
+/** @param shown the case as this reader sees it */
+export function storyOf(whole: Whole, shown: z.output<typeof Case>, now: Date): z.output<typeof ReportStory> {
+  const told = whole.rows[0]?.answers ?? {}
+  // What did not solve it stands in the line, and no longer beside the first photo.
+  const done = shown.entries.findLast(({ step }) => ['fix', 'reopen', 'rework'].includes(step))
+  const fix = done?.step === 'fix' ? done : undefined
+  const line = shown.entries
+    .filter(({ step }) => step !== 'close' && step !== 'vouch')
+    .map(({ id, step, at = '', words, by, answers }) => ({
+      id,
+      at,
+      words: step === 'divert' ? shown.stateWords : words,
+      by,
+      note: noteOf(whole, answers),
+      files: step === 'open' || id === fix?.id ? [] : filesIn(answers),
+    }))
+  // Why one unit returned it is no longer news once the next has it.
+  const latest = shown.entries.findLast(({ answers }) => 'note' in answers || 'unit' in answers)
+  const last = latest?.answers['note'] === undefined ? undefined : latest
+  return {
+    what: textOf(told['what']),
+    address: textOf(told['address']),
+    called: textOf(told['called']),
+    before: filesIn(told),
+    after: filesIn(fix?.answers ?? {}),
+    now: nowOf(whole, shown),
+    late: (dueAt(whole) ?? now) < now && shown.state !== 'FIXED' && shown.waitsFor.length > 0,
+    line,
+    said: line.find(({ id }) => id === last?.id) ?? null,
+  }
+}

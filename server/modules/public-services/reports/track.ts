@@ -1,0 +1,186 @@
+/** What the holder of a token reads and does. `ctx` sees the one case, and acts as nobody. */
+import { randomUUID } from 'node:crypto'
+import { asApplicant, eraseCase, move, present, readWhole, refuse, refuseAmiss, type Whole } from '#modules/core/cases'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/public-services/reports'
+import { cannot, type Context, DomainError, forgetFiles, type Sentence, sql, update, wrong, type Services } from '#platform'
+import { type Answers, filesIn, list, stateOf, waitsFor } from '#procedures'
+import { aboutPerson, accuses, forPublic, withoutNumbers } from '#procedures/reports'
+import { dayOf } from '#rules'
+import { judge } from './accused.ts'
+import { findHeir, setApart, takeBack } from './reopen.ts'
+import { attach } from './submit.ts'
+import { areaName, rowOf, type Stored, stored } from './row.ts'
+import { nowOf, storyOf } from './timeline.ts'
+import { findSealed, type Keys, openReporter, seeing, type Token, unsigned } from './tokens.ts'
+
+/** As the token's holder reads it: what another reporter has said later is for the offices. */
+async function read(ctx: Context, keys: Keys, token: Token): Promise<Whole> {
+  const whole = await readWhole(ctx, keys, sql`k.id = ${token.caseId}`)
+  const isTheirs = ({ side, answers }: Whole['rows'][number], n: number) => n > 0 && side === 'reporter' && !isOwn(token, answers)
+  return { ...whole, rows: whole.rows.map((row, n) => (isTheirs(row, n) ? { ...row, at: `${row.on}T00:00:00+08:00`, answers: {} } : row)) }
+}
+
+const isOwn = ({ part, ownCaseId }: Token, answers: Answers): boolean =>
+  answers['other'] === undefined ? part === 'REPORTED' : answers['other'] === ownCaseId
+
+/** @throws DomainError STALE_VERSION when the centre has just given the token to another case */
+async function hold(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<Whole> {
+  await ctx.query(sql`select from cases.case where id = ${caseId} for update`)
+  const { now } = await ctx.get(sql<{ now: string }>`select case_id as now from reports.token where id = ${id} and case_id is not null`)
+  if (now !== caseId)
+    throw cannot('STALE_VERSION', '这件事刚有新进展，请看一下再按一次。', 'It has just moved on. Look at it, and press again.')
+  return readWhole(ctx, keys, sql`k.id = ${caseId}`)
+}
+
+type Followed = ReturnsOf<typeof contract.followReport>
+type Row = Stored & { own: string; shown: string | null }
+
+/** Whoever only joined has no word; whose own report was joined to it may say that it is not solved. */
+const maySay = ({ part, ownCaseId }: Token, step: string): boolean => part !== 'JOINED' || (Boolean(ownCaseId) && step !== 'confirm')
+
+/** Which office has a complaint would tell who works where, and its telephone is kept by those above it. 12388 is the same everywhere. */
+const discipline = { name: { zh: '纪委监委', en: 'The discipline office' }, phone: '12388' }
+
+export async function follow(ctx: Context, keys: Keys, token: Token): Promise<Followed> {
+  const whole = await read(ctx, keys, token)
+  const { county, id, number, defined, life, offices } = whole
+  const joined = token.part !== 'REPORTED'
+  const [side = ''] = waitsFor(defined, life).keys()
+  const [row, office] = await Promise.all([
+    ctx.find(sql<Row>`
+      select *, ${areaName(sql`r.area_code`)} as own, ${areaName(sql`r.shown_area`)} as shown from reports.report r where county = ${county} and id = ${id}`),
+    ctx.find(
+      sql<{ phone: string }>`select phone from agencies.agency where id = ${(!joined && offices.get(side)?.id) || whole.receivedBy}`,
+    ),
+  ])
+  const shown = await present(ctx, whole, { ...asApplicant(whole), own: !joined && !row?.others })
+  if (row === undefined) {
+    for (const entry of shown.entries.slice(1)) entry.by = discipline.name
+    for (const who of shown.waitsFor) who.name = discipline.name
+  }
+  const steps = shown.steps.map(({ step }) => step).filter((step) => step !== 'withdraw' && maySay(token, step))
+  const all = {
+    ...storyOf(whole, shown, ctx.now),
+    id,
+    number,
+    category: row?.category ?? aboutPerson,
+    areaName: row?.own ?? (life.answers['village'] as string | undefined) ?? '',
+    stateWords: shown.stateWords,
+    isOpen: shown.end === null,
+    joined,
+    others: row?.others ?? 0,
+    steps: [...steps.filter((step) => step !== 'dispute' || !steps.includes('reopen')), ...(token.ownCaseId ? ['apart'] : [])],
+    phone: row === undefined ? discipline.phone : (office?.phone ?? ''),
+    unsealed: (await findSealed(ctx, token))?.unsealed ?? [],
+  }
+  if (!joined || row === undefined) return all
+  const own = await withOwn(ctx, keys, token, async (_part, { rows: [first] }) => first?.answers)
+  return {
+    ...forOthers({ ...all, now: nowOf(whole, shown, true) }, whole, row),
+    ...(own && { what: (own['what'] as string | undefined) ?? '', before: filesIn(own), after: all.after }),
+  }
+}
+
+/** With their own report, where the centre has joined it to another. */
+const withOwn = async <T>(
+  ctx: Context,
+  keys: Keys,
+  { ownCaseId }: Token,
+  work: (part: Context, whole: Whole) => Promise<T>,
+): Promise<T | undefined> =>
+  ownCaseId ? seeing(ctx, ownCaseId, async (part) => work(part, await readWhole(part, keys, sql`k.id = ${ownCaseId}`))) : undefined
+
+/** Anybody can join, so they read the answers of offices, and of the first reporter, the minute and the place no more than anybody may. */
+function forOthers(all: Followed, { rows }: Whole, row: Row): Followed {
+  const hidden = new Set(rows.flatMap(({ id, side, step }) => (side === 'reporter' || step === 'relocate' ? [id] : [])))
+  const plain = (words: string) => forPublic(row.shownArea === row.areaCode ? words : words.replaceAll(row.own, '***'))
+  const open = ({ zh, en }: Sentence) => ({ zh: plain(zh), en: plain(en) })
+  const isPublic = ({ fileId }: { fileId: string }) => row.photoIds.includes(fileId)
+  const line = all.line.map((entry) => ({
+    ...entry,
+    at: dayOf(new Date(entry.at)),
+    by: open(entry.by),
+    files: [],
+    note: hidden.has(entry.id) ? { zh: '', en: '' } : open(entry.note),
+  }))
+  return {
+    ...all,
+    areaName: row.shown ?? '',
+    what: row.summary,
+    address: '',
+    called: '',
+    before: all.before.filter(isPublic),
+    after: all.after.filter(isPublic),
+    now: all.now === null || row.state === 'NEW' ? null : open(all.now),
+    line,
+    said: line.find(({ id }) => id === all.said?.id) ?? null,
+  }
+}
+
+/** The last word. @throws DomainError WRONG_STATE, INVALID, FILE_MISSING, ID_TAKEN */
+export async function answer(
+  ctx: Context,
+  keys: Services,
+  token: Token,
+  entryId: string,
+  { step, verdict, note, fileIds }: BodyOf<typeof contract.answerReport>,
+): Promise<void> {
+  if (step === 'apart') {
+    const joined = await hold(ctx, keys, token)
+    const still = await ctx.get(sql<Token>`select id, part, own_case_id from reports.token where id = ${token.id}`)
+    return setApart(ctx, keys, joined, still)
+  }
+  if (!maySay(token, step))
+    throw cannot(
+      'WRONG_STATE',
+      '这件事由最先反映的人确认。问题还在，请重新反映。',
+      'Whoever reported it first confirms it. If it is still there, report it anew.',
+    )
+  const whole = await hold(ctx, keys, token)
+  const before = whole.rows.find(({ id }) => id === entryId)
+  if (before?.step === step) return
+  if (before !== undefined) throw new DomainError('ID_TAKEN')
+  const { defined } = whole
+  const side = 'reporter'
+  await refuse(ctx, whole, { step, side })
+  const { isComplaint, names } = await judge(ctx, (await rowOf(ctx, whole)).areaCode, note)
+  if (isComplaint || names || accuses(note))
+    throw wrong(
+      'INVALID',
+      'body.note',
+      '这段话办理单位看得到，请只说事，不写人名。反映人的问题，请另拍一件，选“反映某个干部”，只有纪委监委看得到。',
+      'The unit reads this: leave out names. Send what is about a person as a report of its own, which only the discipline office reads.',
+    )
+  const kept = await findSealed(ctx, token)
+  const answers = {
+    note: withoutNumbers(unsigned(note, kept && openReporter(keys, kept.sealed))),
+    ...(step === 'confirm' ? { verdict } : { after: await attach(ctx, fileIds), ...(token.ownCaseId && { other: token.ownCaseId }) }),
+  }
+  refuseAmiss(defined, side, defined.forms[defined.steps[step]?.form ?? ''] ?? {}, answers)
+  await move(ctx, keys, whole, { entryId, step, side, nodeId: null, answers })
+}
+
+/** The token ends and its sealed part goes. What others wait for goes on, and the first of them has the last word. @returns were words and photos erased? */
+export async function withdraw(ctx: Context, keys: Services, token: Token): Promise<boolean> {
+  const whole = await hold(ctx, keys, token)
+  const { county, id, defined, life } = whole
+  const row = await ctx.find(stored(sql`county = ${county} and id = ${id} for update`))
+  const isIt = sql`county = ${token.county} and id = ${token.id}`
+  const { part } = await ctx.get(sql<Token>`update reports.token set case_id = null where ${isIt} and case_id = ${id} returning part`)
+  await seeing(ctx, token.id, (own) => own.query(sql`delete from reports.reporter where ${isIt}`))
+  if (row === undefined) return false
+  const unpublished = { shownArea: null, shownSpot: null, summary: '', photoIds: [], withdrawn: row.isOpen }
+  await ctx.query(
+    update('reports.report', { county, id }, { others: Math.max(0, row.others - 1), ...(part === 'REPORTED' && unpublished) }),
+  )
+  const erasedOwn = (await withOwn(ctx, keys, token, (own, first) => eraseCase(own, keys, first))) !== undefined
+  const said = await takeBack(ctx, whole, token)
+  await forgetFiles(ctx, sql`id = any(${said.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId))}::uuid[])`)
+  if (part === 'JOINED') return erasedOwn
+  if (!row.isOpen) return eraseCase(ctx, keys, whole).then(() => true)
+  if ((await findHeir(ctx, id)) || !list(defined.steps['withdraw']?.from ?? []).includes(stateOf(life))) return erasedOwn
+  // Its end erases it (steps.ts).
+  await move(ctx, keys, whole, { entryId: randomUUID(), step: 'withdraw', side: 'reporter', nodeId: null, answers: {} })
+  return true
+}

@@ -1,0 +1,53 @@
+/** A whistle that is blown for a report: whoever is called can read the report while it lasts, and whoever waits for it is told. */
+import { randomUUID } from 'node:crypto'
+import { type Consequences, letLook, move, readWhole, stopLooking, type Whole } from '#modules/core/cases'
+import { sql, wrong } from '#platform'
+import { chosenIn, isThere, refusalOf } from '#procedures'
+import { dayOf } from '#rules'
+import { seenFrom } from './places.ts'
+import { hasNumber, type Stored } from './row.ts'
+import { seeing } from './tokens.ts'
+
+/** Never what somebody typed: that was written for offices. */
+function newsOf({ defined, life, offices, closedOn }: Whole, step: string): string | undefined {
+  const units = [
+    ...new Set(chosenIn(life.answers).flatMap(([side, { name }]) => (offices.has(side) && isThere(defined, side, life) ? name : []))),
+  ].join('、')
+  const caller = offices.get('caller')?.name
+  if (step === 'open') return `${caller}已吹哨，请${units}一起来办。`
+  if (step === 'rule') return `上级已定，由${units}到场。`
+  if (step === 'rate')
+    return `${units}已办完，${caller}认为${defined.forms['verdict']?.['solved']?.options?.[String(life.answers['solved'])]?.zh}。`
+  return closedOn === null ? undefined : '吹哨已结束，仍由原单位办理。'
+}
+
+export const ofWhistles: Partial<Consequences> = {
+  async moved(ctx, keys, whistle, [first]) {
+    const [{ report: number }, caller] = [whistle.life.answers, whistle.offices.get('caller')]
+    const note = newsOf(whistle, first?.step ?? 'open')
+    if (typeof number !== 'string' || number === '' || caller === undefined) return
+    const seen = await seenFrom(ctx, { id: caller.id, county: whistle.county, kind: '' })
+    const row = await ctx.find(sql<Stored & { isHere: boolean }>`
+      select *, ${seen} and state in ('ASSIGNED', 'POSTPONED') as is_here from reports.report r where ${hasNumber(whistle.county, number)}`)
+    // Nobody is let in of whom the resident does not hear.
+    if (first === undefined && row?.isHere !== true)
+      throw wrong(
+        'INVALID',
+        'body.answers.report',
+        '本组织正在办理的随手拍里没有这个编号，请核对或不填。',
+        'No report in your list that a unit is seeing to has this number. Check it, or leave it out.',
+      )
+    if (row === undefined) return
+    await seeing(ctx, row.id, async (part) => {
+      const report = await readWhole(part, keys, sql`k.county = ${row.county} and k.id = ${row.id}`, true)
+      if (row.isHere || whistle.closedOn !== null) await stopLooking(part, row)
+      if (!row.isHere) return
+      if (whistle.closedOn === null)
+        for (const [side, office] of whistle.offices)
+          if (side !== 'arbiter' && isThere(whistle.defined, side, whistle.life)) await letLook(part, row, office)
+      const act = { step: 'relay', side: 'machine' }
+      if (note !== undefined && refusalOf(report.defined, report.life, { ...act, who: '', on: dayOf(ctx.now) }) === undefined)
+        await move(part, keys, report, { ...act, entryId: randomUUID(), nodeId: null, answers: { note } })
+    })
+  },
+}

@@ -1,0 +1,195 @@
+/** Reports as offices find them: lists, one report, and what the centre publishes of it. */
+import type { z } from 'zod'
+import { prefixOf } from '#modules/directory/areas'
+import { isAccused, letLook, present, readAt, readWhole } from '#modules/core/cases'
+import * as contract from '#contract/public-services/dispatch'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import { cannot, comesAfter, type Context, DomainError, keyOfMoment, type Node, pageOf, type RawBuilder, sql, update } from '#platform'
+import { filesIn } from '#procedures'
+import { forPublic, route, termOf } from '#procedures/reports'
+import { findGrid } from '#modules/directory/registers'
+import { dayOf } from '#rules'
+import { bookOf } from './routingRules.ts'
+import { mayBeCut } from './submit.ts'
+import { countedAs, isOfMonth } from './statistics.ts'
+import { readsAt, seenFrom } from './places.ts'
+import { isAlike, isAtSamePlace } from './repeats.ts'
+import { areaName, fixed, hasNumber, liesIn, rowOf, stateWords, stored, unfixed, unitName } from './row.ts'
+import { storyOf } from './timeline.ts'
+import type { Keys } from './tokens.ts'
+
+type Row = z.output<typeof contract.ReportRow>
+
+const newest = { at: sql`r.made_at`, order: sql`r.made_at desc, r.id desc` }
+const soonest = { at: sql`r.due_at`, order: sql`r.due_at, r.id` }
+
+/** SQL: the reader finds `r` in no list while it names them and nobody has cleared it, as they cannot open it. The offset keeps PostgreSQL from reading all entries. */
+function isNotAbout({ account }: Context): RawBuilder<unknown> {
+  const letters = account.name.match(/\p{L}/gu) ?? []
+  if (letters.length < 2) return sql`true`
+  return sql`(r.words || ' ' || r.address !~* ${letters.join('[^a-z\u3400-\u9fff]*')}
+    or exists (select from cases.entry e where e.county = r.county and e.case_id = r.id and e.step = 'vouch' offset 0))`
+}
+
+/** A row holds only the beginning of long words: where they may accuse somebody, the case itself says whom. */
+async function withoutAccusing<One extends Row>(ctx: Context, keys: Keys, rows: readonly One[]): Promise<One[]> {
+  const kept: One[] = []
+  for (const row of rows) {
+    const whole =
+      row.mentions && [row.words, row.address].some(mayBeCut)
+        ? await ctx.as({ ...ctx.caller, record: row.id }, (part) =>
+            readWhole(part, keys, sql`k.county = ${row.areaCode.slice(0, 6)} and k.id = ${row.id}`),
+          )
+        : undefined
+    if (whole === undefined || !isAccused(whole, ctx.account.name)) kept.push(row)
+  }
+  return kept
+}
+
+/** SQL: whether a county lies in the area of an office. An office above the counties has reports where it stands in for one without staff. */
+const isIn = (column: RawBuilder<unknown>, county: string): RawBuilder<unknown> =>
+  county.endsWith('00') ? sql`starts_with(${column}, ${prefixOf(`${county}000000`)})` : sql`${column} = ${county}`
+
+/** Ids are found first, so that a search reads its index alone. */
+async function readRows(ctx: Context, keys: Keys, county: string, which: RawBuilder<unknown>, limit: number, { at, order } = newest) {
+  const inCounty = isIn(sql`r.county`, county)
+  const [book, rows] = await Promise.all([
+    bookOf(ctx, county),
+    ctx.query(sql<Row & { key: string }>`
+      select r.id, r.number, r.category, r.ownership, r.words, r.address, r.area_code, coalesce(${areaName(sql`r.area_code`)}, '') as area_name, r.spot, r.source, r.state,
+        r.is_open, ${unitName} as unit_name, r.made_at, r.due_at, r.holder_id is not null and r.due_at < ${ctx.now} as late, r.entries, r.others, r.repeats, r.reopened, r.mentions,
+        ${keyOfMoment(at)} as key
+      from reports.report r where ${inCounty} and r.id = any(array(
+        select r.id from reports.report r where ${inCounty} and ${which} and ${isNotAbout(ctx)} order by ${order} limit ${limit + 1})) order by ${order}`),
+  ])
+  const proposedFor = (row: Row) => (row.state === 'NEW' && !row.mentions ? route(book, { ...row, area: row.areaCode }) : null)
+  const { items, next } = pageOf(
+    rows.map((row) => ({ ...row, stateWords: stateWords(row.state), proposed: proposedFor(row) })),
+    limit,
+  )
+  return { items: await withoutAccusing(ctx, keys, items), next }
+}
+
+const mostOfRare = 2000
+
+const hasAll = (words: string[]) =>
+  sql.join(
+    words.map((word) =>
+      /[a-z]/.test(word)
+        ? sql`position(${word} in lower(r.words || ' ' || r.address)) > 0`
+        : sql`(position(${word} in r.words) > 0 or position(${word} in r.address) > 0)`,
+    ),
+    sql` and `,
+  )
+
+/** The few reports in which these words may stand. @returns undefined for common words, which are soon found among the newest */
+async function findRare(ctx: Context, county: string, words: string[]): Promise<string[] | undefined> {
+  const pieces = words.map((word) => sql`reports.pieces(${county}, ${word}, ${/../u.test(word) ? 2 : 1})`)
+  const tenAmongNewest = sql`
+    select from (select words, address from reports.report where county = ${county} order by made_at desc limit 1000) r where ${hasAll(words)} offset 9 limit 1`
+  if ((await ctx.find(tenAmongNewest)) !== undefined) return undefined
+  // With less, PostgreSQL remembers pages instead of rows, and takes all their words apart again.
+  await ctx.query(sql`set local work_mem = '32MB'`)
+  const rows = await ctx.query(sql<{ id: string }>`
+    select id from reports.report where reports.pieces(county, lower(words || ' ' || address), 1) @> (${sql.join(pieces, sql` || `)}) limit ${mostOfRare}`)
+  return rows.length < mostOfRare ? rows.map(({ id }) => id) : undefined
+}
+
+const isNumber = (typed = '') => /^\d{17}$/.test(typed.replaceAll(/[\s-]/g, ''))
+
+async function matching(ctx: Context, county: string, typed: string): Promise<RawBuilder<unknown>> {
+  if (isNumber(typed)) return hasNumber(county, typed)
+  const words = typed.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()).split(/\s+/)
+  const rare = await findRare(ctx, county, words)
+  const byWords = rare === undefined ? hasAll(words) : sql`r.id = any(${rare}::uuid[]) and ${hasAll(words)}`
+  if (!/^\d{4}$/.test(typed)) return byWords
+  // Whoever rings has the last four digits from a message.
+  const ending = await ctx.query(
+    sql<{ id: string }>`select id from reports.report where county = ${county} and is_open and right(number, 4) = ${typed}`,
+  )
+  return sql`(${byWords} or r.id = any(${ending.map(({ id }) => id)}::uuid[]))`
+}
+
+export async function list(
+  ctx: Context,
+  keys: Keys,
+  node: Node,
+  { view, month, area, category, q, cursor, limit }: QueryOf<typeof contract.listReports>,
+): Promise<ReturnsOf<typeof contract.listReports>> {
+  if (!readsAt(ctx, node)) return { items: [], next: null }
+  const dueBy = (moment: Date | string) => sql`r.is_open and r.holder_id is not null and r.due_at < ${moment}::timestamptz`
+  const toDo: Partial<Record<string, RawBuilder<unknown>>> = {
+    // With what was handed up because it is late.
+    waiting: sql`r.is_open and r.id in (select t.case_id from cases.turn t where ${isIn(sql`t.county`, node.county)} and t.node_id = ${node.id} and t.done_on is null)`,
+    today: dueBy(`${dayOf(ctx.now)}T24:00+08`),
+    late: dueBy(ctx.now),
+    open: sql`r.is_open`,
+  }
+  const counted: typeof toDo = countedAs(ctx.now)
+  const sorted = view in toDo ? soonest : newest
+  // By its number, an office also finds what it was only called to.
+  const hadTurn = isNumber(q)
+    ? sql`exists (select from cases.turn t where t.county = r.county and t.case_id = r.id and t.node_id = ${node.id})`
+    : sql`false`
+  const which = [
+    toDo[view] ?? (view === 'all' ? sql`true` : sql`${counted[view]} and ${isOfMonth(ctx, month)}`),
+    ...(view === 'waiting' ? [] : [sql`r.county = ${node.county} and (${await seenFrom(ctx, node)} or ${hadTurn})`]),
+    ...(area === undefined ? [] : [liesIn(sql`r.area_code`, area)]),
+    ...(category === undefined ? [] : [sql`r.category = ${category}`]),
+    ...(q === undefined ? [] : [await matching(ctx, node.county, q)]),
+    comesAfter(cursor, { at: sorted.at, id: sql`r.id`, rising: sorted === soonest }),
+  ]
+  const found = await readRows(ctx, keys, node.county, sql.join(which, sql` and `), limit, sorted)
+  if (found.items.length > 0)
+    ctx.audit({ operation: contract.listReports.id, county: node.county, subjectId: null, rows: found.items.length })
+  return found
+}
+
+/** @throws DomainError NOT_FOUND */
+export async function get(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<ReturnsOf<typeof contract.getReport>> {
+  // Whoever has it in their list can open it.
+  const listed = await ctx.find(stored(sql`r.county = ${node.county} and r.id = ${caseId} and ${await seenFrom(ctx, node)}`))
+  if (listed !== undefined) await letLook(ctx, listed, node)
+  const { whole, reader } = await readAt(ctx, keys, node, caseId)
+  const { county, openedOn } = whole
+  const kept = await rowOf(ctx, whole)
+  const [row] = (await readRows(ctx, keys, county, sql`r.id = ${caseId}`, 1)).items
+  if (row === undefined) throw new DomainError('NOT_FOUND')
+  const shown = await present(ctx, whole, reader)
+  const { opens, closes } = termOf(await bookOf(ctx, county), row.category)
+  const grid = row.spot && (await findGrid(ctx, row.spot, row.areaCode))
+  const alike = sql`${isAlike(kept, openedOn)} and (r.state = any(${unfixed}::text[]) or (r.state = any(${fixed}::text[]) and ${isAtSamePlace(kept, openedOn)}))`
+  ctx.audit({ operation: contract.getReport.id, county, subjectId: caseId, rows: 1 })
+  return {
+    row,
+    story: storyOf(whole, shown, ctx.now),
+    whole: { ...shown, steps: shown.steps.filter(({ step }) => !row.mentions || step !== 'dispatch') },
+    opens,
+    closes,
+    grid: grid ? [grid.name, grid.worker, grid.phone].join(' ') : null,
+    centre: reader.sides.includes('centre')
+      ? { alike: (await readRows(ctx, keys, county, alike, 6)).items, summary: kept.summary, photoIds: kept.photoIds }
+      : null,
+  }
+}
+
+/** Words, and photos of this report that somebody has looked at; never a voice. @throws DomainError NOT_FOUND, WRONG_STATE */
+export async function publish(
+  ctx: Context,
+  keys: Keys,
+  node: Node,
+  caseId: string,
+  { summary, photoIds }: BodyOf<typeof contract.publishReport>,
+): Promise<void> {
+  const { whole, reader } = await readAt(ctx, keys, node, caseId, true)
+  const { county, id, shownArea } = await rowOf(ctx, whole)
+  if (!reader.sides.includes('centre')) throw cannot('WRONG_STATE', '公开什么由受理中心决定。', 'The centre decides what is published.')
+  if (shownArea === null) throw cannot('WRONG_STATE', '反映人已经撤回，不能公开。', 'It was withdrawn, and is not published.')
+  const own = whole.rows.flatMap(({ answers }) => filesIn(answers)).map(({ fileId }) => fileId)
+  const photos = await ctx.query(sql<{ fileId: string }>`
+    select id as file_id from platform.file where id = any(${photoIds.filter((one) => own.includes(one))}::uuid[]) and media_type like 'image/%' order by created_at`)
+  await ctx.query(
+    update('reports.report', { county, id }, { summary: forPublic(summary.trim()), photoIds: photos.map(({ fileId }) => fileId) }),
+  )
+  ctx.happened('reports.report.published', node, id)
+}

@@ -1,0 +1,180 @@
+/** Given the province's bureau and a workbook that it has exported: who may amend the catalogue, what is refused, and what becomes of a case that runs. */
+import { randomUUID } from 'node:crypto'
+import exceljs from 'exceljs'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { listAgreements } from '#contract/portal/agreements'
+import { getCase, openCase } from '#contract/core/cases'
+import { getCatalogueBook, getItemRecord, putAmendment, readAmendmentFile, tryAmendment } from '#contract/public-services/catalogue'
+import { getItem, listItems } from '#contract/public-services/services'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { setClock } from '#platform'
+import { versionsOf } from '#procedures/definitions'
+import { faultInWords, type ItemRow } from '#procedures/services'
+import { agreed } from '../../../test/approvals.ts'
+import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+
+const [province, county, town, village] = ['530000000000', '532530000000', '532530102000', '532530102201']
+const allowance = 'service.old-age-allowance'
+let place: OpenTestHouse
+let head: Desk
+let deputy: Desk
+
+beforeAll(async () => {
+  setClock('2026-03-02T10:00:00+08:00')
+  place = await openTestHouse()
+  await fillOffices(place)
+  await signInHeads()
+})
+afterAll(() => place.close())
+
+/** What takes two people is done within minutes of signing in. */
+async function signInHeads() {
+  head = await deskAt(place, '杨局长', province, 'ANY', 'AGENCY_HEAD')
+  deputy = await deskAt(place, '和副局长', province, 'ANY', 'AGENCY_HEAD')
+}
+
+/** What is read from the exported workbook after these cells were typed over in Excel: sheet, row, head, what is typed. */
+async function exported(q: string, ...typed: [string, number, string, string | null][]): Promise<ItemRow[]> {
+  const { body } = await head.person.ask(getCatalogueBook, { params: { agencyId: head.organisationId }, query: { q } })
+  const book = await new exceljs.Workbook().xlsx.load(body as ArrayBuffer)
+  for (const [name, line, column, text] of typed) {
+    const sheet = book.getWorksheet(name)
+    const heads = sheet?.getRow(1).values as string[]
+    if (sheet !== undefined) sheet.getCell(line, heads.indexOf(column)).value = text
+  }
+  const { rows, lacks } = await head.person.call(readAmendmentFile, {
+    params: { agencyId: head.organisationId },
+    body: Buffer.from(await book.xlsx.writeBuffer()),
+  })
+  expect(lacks).toEqual([])
+  return rows
+}
+
+const tried = async (rows: ItemRow[]) =>
+  (await head.person.call(tryAmendment, { params: { agencyId: head.organisationId }, body: { rows } })).verdicts
+const faultsOf = async (rows: ItemRow[]) => (await tried(rows)).flatMap(({ faults }) => faults.map((fault) => faultInWords(fault).zh))
+const amendment = (rows: ItemRow[], from: string, agencyId = head.organisationId) => ({
+  params: { agencyId, amendmentId: randomUUID() },
+  body: { rows, from, source: '云政务发〔2026〕3号' },
+})
+
+async function amend(rows: ItemRow[], from: string) {
+  const asked = amendment(rows, from)
+  const { items } = await agreed(deputy.person, () => head.person.call(putAmendment, asked))
+  for (const { code, version } of items) await expect.poll(() => versionsOf(code).at(-1)?.version).toBe(version)
+  return items
+}
+
+test('what is exported comes back from Excel unchanged', async () => {
+  const rows = await exported('登记')
+  const verdicts = await tried(rows)
+  expect(verdicts.length).toBeGreaterThan(20)
+  expect(new Set(verdicts.map(({ verdict }) => verdict))).toEqual(new Set(['same']))
+})
+
+test('what is unlawful is refused by sheet, row and column, and nothing of it is written', async () => {
+  const rows = await exported(
+    '出生登记（上户口）',
+    ['事项', 2, '承诺时限', '90个工作日'],
+    ['受理条件', 2, '依据', '本局内部规定'],
+    ['申请材料', 3, '已由哪个领域掌握（免交）', null],
+    ['申请材料', 5, '材料名称', '其他相关材料'],
+    ['表单问题', 3, '答案类型', '文字'],
+  )
+  expect(await faultsOf(rows)).toEqual([
+    '“受理条件”表第2行“依据”：条件“孩子还没有登记过户口”没有法律依据',
+    expect.stringMatching(/^“申请材料”表第3行“已由哪个领域掌握（免交）”：材料“户口簿.*部门已经掌握/),
+    '“申请材料”表第5行“材料名称”：材料“其他相关材料”是兜底条款，请逐项写明',
+    '“事项”表第2行“承诺时限”：承诺时限不能长于法定时限',
+    expect.stringMatching(/^“表单问题”表第3行：.*“出生医学证明”里问法不同/),
+  ])
+  expect(await head.person.refusal(putAmendment, amendment(rows, '2026-03-03'))).toMatchObject({ fields: [{ path: 'body.rows' }] })
+  expect((await deputy.person.call(listAgreements)).others).toEqual([])
+})
+
+test('the head of the province’s bureau amends it, from tomorrow on, and nobody else', async () => {
+  const rows = await exported('高龄津贴', ['事项', 2, '状态', '暂停'])
+  const officer = await deskAt(place, '小李', province, 'ANY')
+  expect((await officer.person.refusal(putAmendment, amendment(rows, '2026-03-03'))).status).toBe(403)
+  for (const [area, matter] of [[county, 'ANY'], [province, 'LABOUR'], [province]] as const) {
+    const other = await deskAt(place, '别的负责人', area, matter, 'AGENCY_HEAD')
+    const agencyId = matter === undefined ? head.organisationId : other.organisationId
+    expect((await other.person.refusal(putAmendment, amendment(rows, '2026-03-03', agencyId))).code).toBe('KIND_NOT_APPLICABLE')
+  }
+  for (const from of ['2026-03-02', '2062-03-03'])
+    expect(await head.person.refusal(putAmendment, amendment(rows, from))).toMatchObject({ fields: [{ path: 'body.from' }] })
+})
+
+test('a new item is listed for officials before its day, and offered from then on', async () => {
+  const copy = await exported('高龄津贴', ['事项', 2, '事项名称', '百岁慰问金'])
+  const coded = copy.map((row) => ({ ...row, cells: { ...row.cells, code: 'centenarian' } }))
+  expect(await faultsOf(coded)).toEqual([expect.stringContaining('目录里没有这个代码')])
+  const rows = coded.map((row) => ({ ...row, cells: { ...row.cells, version: '' } }))
+  expect(await amend(rows, '2026-03-03')).toEqual([{ code: 'centenarian', version: 1 }])
+  expect((await deputy.person.call(listAgreements)).decided[0]?.about.zh).toMatch(
+    /新增“百岁慰问金”：.*法定时限：20个工作日.*增加受理条件“年满80周岁”/,
+  )
+  const listed = async (view: 'all' | 'offered') =>
+    (await place.stranger.call(listItems, { query: { q: 'bsww', view } })).items.map(({ status }) => status)
+  expect([await listed('all'), await listed('offered')]).toEqual([['AHEAD'], []])
+  setClock('2026-03-03T10:00:00+08:00')
+  expect(await listed('offered')).toEqual(['IN_USE'])
+})
+
+test('an item is changed and then cancelled while a case runs: the case ends as it began', async () => {
+  await signInHeads()
+  const counter = await deskAt(place, '罗窗口', town)
+  const examiner = await deskAt(place, '杨民政', county, 'CIVIL_AFFAIRS')
+  const decider = await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  const applicant = { name: '李老根', identityNumber: '530000190001010010', phone: '' }
+  const answers = { applicant, account: '6230000000001234', delivery: 'ELECTRONIC' }
+  const caseId = await counter.open(allowance, answers, village)
+  const only = (rows: ItemRow[]) => rows.filter(({ cells }) => cells['code'] === 'old-age-allowance')
+  const changed = async (column: string, text: string) => only(await exported('高龄津贴', ['事项', 2, column, text]))
+  const promised = async () => (await place.stranger.call(getItem, { params: { code: allowance } })).promised?.zh
+  const was = await promised()
+
+  const [mistaken, stale] = [await changed('承诺时限', '1个工作日'), await changed('状态', '暂停')]
+  const asked = amendment(mistaken, '2026-03-05')
+  expect((await head.person.refusal(putAmendment, asked)).code).toBe('AGREEMENT_NEEDED')
+  expect((await deputy.person.call(listAgreements)).others[0]?.about.zh).toMatch(
+    /^自2026-03-05起.*承诺时限由“\d+个工作日”改为“1个工作日”。依据：云政务发/,
+  )
+  await agreed(deputy.person, () => head.person.call(putAmendment, asked))
+  await expect.poll(() => versionsOf('old-age-allowance').length).toBe(2)
+  expect(await faultsOf(stale), 'a workbook that has lain about').toEqual([expect.stringContaining('现在是第2版，表里是第1版')])
+  const mended = await changed('承诺时限', '3个工作日')
+  expect(await head.person.refusal(putAmendment, amendment(mended, '2026-03-04'))).toMatchObject({ fields: [{ path: 'body.from' }] })
+  await amend(mended, '2026-03-05')
+  await amend(await changed('承诺时限', '4个工作日'), '2026-09-01')
+  await amend(await changed('状态', '取消'), '2026-03-06')
+  expect(await promised()).toBe(was)
+
+  setClock('2026-03-05T10:00:00+08:00')
+  expect(await promised()).toBe('3个工作日')
+  const replaced = { procedure: allowance, version: 2, areaCode: village, answers }
+  const late = await counter.person.refusal(openCase, {
+    params: { organisationId: counter.organisationId, caseId: randomUUID() },
+    body: replaced,
+  })
+  expect(late.fields[0]?.path, 'a version that never began').toBe('body.version')
+  setClock('2026-03-06T10:00:00+08:00')
+  expect(await place.stranger.call(getItemRecord, { params: { code: allowance } })).toMatchObject({
+    status: 'CANCELLED',
+    versions: [
+      { version: 5, from: '2026-03-06', difference: [{ zh: '状态由“在用”改为“取消”' }] },
+      { version: 4 },
+      { version: 3 },
+      { version: 2 },
+      { source: null },
+    ],
+  })
+  const { organisationId } = counter
+  const again = { params: { organisationId, caseId: randomUUID() }, body: { procedure: allowance, version: 3, areaCode: village, answers } }
+  expect(await counter.person.refusal(openCase, again)).toMatchObject({ fields: [{ path: 'body.procedure' }] })
+  await counter.take(caseId, 'accept')
+  await examiner.take(caseId, 'examine', { fits: true })
+  await decider.take(caseId, 'grant', { amount: 5000 })
+  const { version, entries } = await counter.person.call(getCase, { params: { organisationId, caseId } })
+  expect([version, entries.map(({ step }) => step)]).toEqual([1, expect.arrayContaining(['grant'])])
+})

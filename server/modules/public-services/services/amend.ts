@@ -1,0 +1,156 @@
+/** Amending the catalogue: rows of a workbook are judged item by item, and become versions once a second person has agreed. */
+import { findCatalogueKeeper } from '#modules/directory/agencies'
+import * as contract from '#contract/public-services/catalogue'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { cannot, type Context, hashOf, mustAgree, type Node, sentAgain, type Services, sql, wrong } from '#platform'
+import { heldAmong, itemsOn, lintItem, lintTogether, versionsOf } from '#procedures/definitions'
+import { additionOf, byItem, differenceOf, type Fault, faultInWords, type Item, itemIn, type ItemRow, placeOf } from '#procedures/services'
+import { addDays, dayOf, type Sentence } from '#rules'
+import { lockCatalogue } from './editItems.ts'
+
+type Input = BodyOf<typeof contract.putAmendment>
+type Verdict = ReturnsOf<typeof contract.tryAmendment>['verdicts'][number]
+
+/** `next`: what would be written; `latest`: what it follows. */
+type Judged = Verdict & { next?: Item; latest?: Item | undefined }
+
+/** A version further ahead would keep all others of its item waiting, and is a slip of the pen. */
+const mostDaysAhead = 366
+
+/** The catalogue is the same in the whole installation (GB/T 39554.2-2020), so one office keeps it. @throws DomainError KIND_NOT_APPLICABLE */
+async function mustKeep(ctx: Context, node: Node): Promise<void> {
+  const keeper = await findCatalogueKeeper(ctx)
+  if (keeper?.id === node.id && ctx.post.node.id === node.id) return
+  throw cannot(
+    'KIND_NOT_APPLICABLE',
+    `事项目录全平台统一，请由${keeper?.name ?? '政务服务管理局'}的负责人或平台管理员修改。`,
+    'The whole platform has one catalogue: the head of the highest bureau for government services or a top administrator amends it.',
+  )
+}
+
+/** Against the table, not against memory: another process may have written a version this minute. */
+async function judge(ctx: Context, rows: readonly ItemRow[], from: string): Promise<Judged[]> {
+  const items = byItem(rows)
+  if (items.length > contract.mostItems) {
+    throw wrong('INVALID', 'body.rows', `一次最多${contract.mostItems}个事项。`, `At most ${contract.mostItems} items at a time.`)
+  }
+  const codes = items.map(([row]) => row?.cells['code'] ?? '')
+  const stored = await ctx.query(sql<{ item: Item }>`
+    select distinct on (code) item from services.version where code = any(${codes}::text[]) order by code, version desc`)
+  const reads = items.map(itemIn)
+  const catalogue = itemsOn(from)
+  const held = heldAmong(catalogue)
+  const sent = reads.flatMap((read) => ('content' in read ? { ...read.content, version: 0, from } : []))
+  const willRead = [...sent, ...catalogue.filter(({ code }) => !codes.includes(code))]
+  return items.map((own, n): Judged => {
+    const code = codes[n] ?? ''
+    const first = own.find(({ part }) => part === 'item') ?? own[0]
+    const about = { code, name: first?.cells['name'] ?? '', line: first?.line ?? 0, difference: [], faults: [] }
+    const refused = (faults: Fault[]): Judged => ({ ...about, verdict: 'wrong', faults })
+    const read = reads[n] ?? { faults: [] }
+    if ('faults' in read) return refused(read.faults)
+    const latest = stored.find(({ item }) => item.code === code)?.item ?? versionsOf(code).find(({ version }) => version === 1)
+    const next: Item = { ...read.content, version: (latest?.version ?? 0) + 1, from }
+    const difference = latest === undefined ? additionOf(next) : differenceOf(latest, next)
+    if (latest !== undefined && difference.length === 0) return { ...about, verdict: 'same' }
+    if (latest?.version !== read.version) return refused([{ ...placeOf(own, 'version'), says: notOfLatest(latest, read.version) }])
+    const faults = [...lintItem(next, held), ...lintTogether(next, willRead)].map(({ field, at, says }) => ({
+      ...placeOf(own, at === undefined ? field : `${field}.${at}`),
+      says,
+    }))
+    return faults.length > 0 ? refused(faults) : { ...about, verdict: latest ? 'changed' : 'added', difference, next, latest }
+  })
+}
+
+/** A workbook that has lain about does not put back what has changed since, and a slip in a code neither makes a new item nor overwrites another. */
+function notOfLatest(latest: Item | undefined, written: number | undefined): Sentence {
+  if (latest === undefined) {
+    return { zh: '目录里没有这个代码。新增的事项请把版本空着。', en: 'No item has this code. For a new one leave the version empty.' }
+  }
+  if (written === undefined) {
+    return {
+      zh: `这个代码已经是“${latest.name.zh}”的，新事项请换一个。`,
+      en: `This is the code of “${latest.name.en}”; a new item needs another.`,
+    }
+  }
+  return {
+    zh: `这个事项现在是第${latest.version}版，表里是第${written}版。请重新导出后再改。`,
+    en: `The item is at version ${latest.version}, the sheet at ${written}. Export it again and change that.`,
+  }
+}
+
+/** Writes nothing. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
+export async function tryAmendment(ctx: Context, node: Node, rows: readonly ItemRow[]): Promise<Verdict[]> {
+  await mustKeep(ctx, node)
+  return (await judge(ctx, rows, addDays(dayOf(ctx.now), 1))).map(({ next: _next, latest: _latest, ...verdict }) => verdict)
+}
+
+/** @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
+export async function putAmendment(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  id: string,
+  input: Input,
+): Promise<ReturnsOf<typeof contract.putAmendment>> {
+  await mustKeep(ctx, node)
+  await lockCatalogue(ctx)
+  const hash = hashOf(input)
+  const before = await ctx.query(sql<{ code: string; version: number; hash: Buffer }>`
+    select code, version, content_hash as hash from services.version where amendment_id = ${id} order by code`)
+  if (sentAgain(before[0], {}, { hash }) !== undefined) return { items: before.map(({ code, version }) => ({ code, version })) }
+  const { from, source, rows } = input
+  const judged = await judge(ctx, rows, from)
+  const fault = judged.flatMap(({ faults }) => faults.map(faultInWords))[0]
+  if (fault !== undefined) throw wrong('INVALID', 'body.rows', fault.zh, fault.en)
+  const changed = judged.flatMap(({ next, ...rest }) => (next === undefined ? [] : { ...rest, next }))
+  if (changed.length === 0)
+    throw wrong('INVALID', 'body.rows', '这些事项和目录里的一样，没有要改的。', 'These items say what the catalogue says.')
+  mustLieAhead(from, dayOf(ctx.now), changed)
+  const items = changed.map(({ next }) => next).toSorted((a, b) => (a.code < b.code ? -1 : 1))
+  await mustAgree(ctx, services, {
+    operation: contract.putAmendment,
+    needs: 'change:agency',
+    node,
+    about: inWords(input, changed),
+    asked: { params: { agencyId: node.id, amendmentId: id }, body: input },
+    matter: items.map(({ code }) => code),
+  })
+  await ctx.query(sql`
+    insert into services.version (code, version, from_day, item, amendment_id, source, by_name, content_hash)
+    select item ->> 'code', (item ->> 'version')::int, ${from}, item, ${id}, ${source}, ${ctx.account.name}, ${hash}
+    from json_array_elements(${JSON.stringify(items)}::json) as item`)
+  ctx.happened('services.catalogue.amended', node, id, { data: { since: from } })
+  return { items: items.map(({ code, version }) => ({ code, version })) }
+}
+
+/** On the day of a version that has not begun another may begin, and takes its place: so a mistake is put right before anybody meets it. An item is stopped on any day. */
+function mustLieAhead(from: string, today: string, changed: readonly Judged[]): void {
+  if (from <= today || from > addDays(today, mostDaysAhead)) {
+    throw wrong('INVALID', 'body.from', '生效日最早是明天，最晚是一年以后。', 'It begins tomorrow at the earliest, and within a year.')
+  }
+  const later = changed.find(({ latest, next }) => next?.status === 'IN_USE' && latest !== undefined && latest.from > from)?.latest
+  if (later === undefined) return
+  throw wrong(
+    'INVALID',
+    'body.from',
+    `“${later.name.zh}”已有${later.from}生效的版本，新版本不能比它早。`,
+    `“${later.name.en}” has a version from ${later.from} on; a new one cannot begin before it.`,
+  )
+}
+
+/** Every change, for whoever agrees. */
+function inWords({ from, source }: Input, changed: readonly (Judged & { next: Item })[]): Sentence {
+  const zh = changed.map(
+    ({ next, latest, difference }) =>
+      `${latest ? '' : '新增'}“${(latest ?? next).name.zh}”：${difference.map((one) => one.zh).join('；')}。`,
+  )
+  const en = changed.map(
+    ({ next, latest, difference }) =>
+      `${latest ? '' : 'New: '}“${(latest ?? next).name.en}”: ${difference.map((one) => one.en).join('; ')}.`,
+  )
+  return {
+    zh: `自${from}起调整事项目录，共${changed.length}项。${zh.join('')}依据：${source}`,
+    en: `From ${from} on the catalogue changes in ${changed.length} of its items. ${en.join(' ')} ${source}`,
+  }
+}

@@ -1,0 +1,93 @@
+/** What an office must know of a person's other cases before it grants. Asked of offices alone: whoever types a stranger's number learns nothing. */
+import { casesOfPerson, type Consequences, type Whole } from '#modules/core/cases'
+import { numberInParts } from '#contract/core/cases'
+import { cannot, type Context, inTurn, type RawBuilder, sql } from '#platform'
+import { type Answers, subjectOf, timeOf } from '#procedures'
+import { findItem } from '#procedures/definitions'
+import { pastCodeOf } from '#procedures/services'
+import { addDays, dayOf } from '#rules'
+
+const isGranted = sql`k.state in ('GRANTED', 'AT_STATION', 'ISSUED', 'DELIVERED', 'KEPT', 'CHECKING', 'DOUBTED', 'CONFIRMED')`
+
+/** A past case that its sheet calls done. */
+const wasDone = sql`starts_with(k.procedure, ${pastCodeOf('')}) and k.state = 'DONE'`
+
+/** The first day that is looked back on. */
+function back({ now }: Context, at: string, what: 'untrue' | 'paid'): string {
+  const on = dayOf(now)
+  return addDays(on, -timeOf(`SVC-EARLIER.${what}`, { on, at }).n)
+}
+
+const hashIn = ({ county, id }: Whole, field: string) =>
+  sql<{ hash: Buffer }>`select identity_hash as hash from cases.concerned where county = ${county} and case_id = ${id} and field = ${field}`
+
+async function numbersOf(ctx: Context, whole: Whole, field: string, which: RawBuilder<unknown>): Promise<string[]> {
+  const found = await casesOfPerson(ctx, sql`array(${hashIn(whole, field)})`, sql`k.id <> ${whole.id} and ${which}`)
+  return found.map(({ number }) => numberInParts(number))
+}
+
+/** Numbers of the other cases of this item, running or granted, that name its child. */
+export const forSameChild = (ctx: Context, whole: Whole): Promise<string[]> =>
+  numbersOf(ctx, whole, 'childName', sql`k.procedure = ${whole.procedure} and (k.closed_on is null or ${isGranted})`)
+
+/**
+ * Numbers of the cases that speak against a grant: the same was granted for the same child, deceased or applicant, or the death was certified of the
+ * applicant, or of the child that is to be paid for.
+ */
+export async function against(ctx: Context, whole: Whole): Promise<{ twins: string[]; deaths: string[] }> {
+  const [field = ''] = subjectOf(whole.life.answers) ?? []
+  // Two heads who grant at the same moment: the second sees the first.
+  await inTurn(ctx, `grant ${whole.procedure} ${(await ctx.find(hashIn(whole, field)))?.hash.toString('hex')}`)
+  // Money is asked about for longer; anything else only where both ran side by side.
+  const { code = '', pays } = findItem(whole.procedure, whole.version) ?? {}
+  const since = pays ? back(ctx, whole.county, 'paid') : whole.openedOn
+  const isTwin = sql`c.field = ${field} and k.procedure = ${whole.procedure} and ${isGranted} and coalesce(k.closed_on, 'infinity') >= ${since}`
+  // A sheet names one person: that may be who asked, or the child or deceased.
+  const isPast = sql`k.procedure = ${pastCodeOf(code)} and ${wasDone} and k.closed_on >= ${since}`
+  const twins = await numbersOf(ctx, whole, field, sql`((${isTwin}) or (${isPast}))`)
+  const ofApplicant = field === 'applicant' ? [] : await numbersOf(ctx, whole, 'applicant', isPast)
+  const deaths = await numbersOf(ctx, whole, 'applicant', sql`c.field = 'deceased' and ${isGranted}`)
+  if (pays && field === 'childName')
+    deaths.push(...(await numbersOf(ctx, whole, field, sql`k.procedure = 'service.death-certificate' and ${isGranted}`)))
+  return { twins: [...new Set([...twins, ...ofApplicant])], deaths }
+}
+
+/** What a head has seen when they say why it is granted all the same; whatever comes later is asked about again. @throws DomainError WRONG_STATE */
+export async function seenAgainst(ctx: Context, whole: Whole): Promise<Answers> {
+  const seen = Object.values(await against(ctx, whole)).flat()
+  if (seen.length > 0) return { despite: seen.join('、') }
+  throw cannot('WRONG_STATE', '没有查到重复的办件，可以直接决定。', 'No other case speaks against it; just decide.')
+}
+
+/** @throws DomainError WRONG_STATE, which takes the step back */
+export const refuseByEarlier: Consequences['moved'] = async (ctx, _keys, whole, [taken]) => {
+  const onPromise = taken?.step === 'accept' && taken.state === 'CHECKING'
+  if (!onPromise && taken?.step !== 'grant') return
+  const wasUntrue = sql`c.field = 'applicant' and k.state = 'REVOKED' and k.closed_on >= ${back(ctx, whole.county, 'untrue')}`
+  const untrue = onPromise ? await numbersOf(ctx, whole, 'applicant', wasUntrue) : []
+  const { twins, deaths } = await against(ctx, whole)
+  const { despite = '' } = whole.life.answers as { despite?: string }
+  const why = [
+    { numbers: untrue, zh: '申请人曾因承诺不实被撤销', en: 'An earlier promise of theirs was untrue' },
+    { numbers: deaths, zh: '申请人或孩子已经办过身后事', en: 'The applicant or the child is on record as deceased' },
+    { numbers: twins, zh: '同一个人的同一事项已经批准过', en: 'The same was granted for this person already' },
+  ].find(({ numbers }) => numbers.some((number) => !despite.includes(number)))
+  if (why === undefined) return
+  const [zh, en] = onPromise
+    ? ['请用“按一般程序受理”，或不予受理', 'Use “Accept the usual way”, or do not accept it']
+    : ['请不予批准，或先办“说明为什么仍可批准”', 'Refuse it, or first use “Say why it can still be granted”']
+  throw cannot('WRONG_STATE', `${why.zh}（${why.numbers.join('、')}）。${zh}。`, `${why.en} (${why.numbers.join(', ')}). ${en}.`)
+}
+
+/** What is still looked back on is not erased: that would open the way to a second payment. @throws DomainError WRONG_STATE */
+export const refuseErasing: Consequences['erased'] = async (ctx, { county, id }) => {
+  const { procedure, version, paid, untrue } = await ctx.get(sql<{ procedure: string; version: number; paid: boolean; untrue: boolean }>`
+    select procedure, version, (${isGranted} or ${wasDone}) and closed_on >= ${back(ctx, county, 'paid')} as paid,
+      state = 'REVOKED' and closed_on >= ${back(ctx, county, 'untrue')} as untrue from cases.case k where county = ${county} and id = ${id}`)
+  if (untrue || (paid && findItem(procedure.replace(pastCodeOf(''), 'service.'), version)?.pays))
+    throw cannot(
+      'WRONG_STATE',
+      '发过钱或因承诺不实撤销的办件，还要用来核对新的申请，核对期过后才能删除。',
+      'New applications are still compared with what was paid, or revoked as untrue; erase it once that time is over.',
+    )
+}

@@ -1,0 +1,100 @@
+/** Finding items. The catalogue is in memory, and 4,760 rows are looked through in a millisecond or two. */
+import type { z } from 'zod'
+import { spell } from '#modules/directory/areas'
+import type { QueryOf } from '#contract/operation'
+import type { ItemRow, listItems } from '#contract/public-services/services'
+import { wrongCursor } from '#platform'
+import { type Findable, findable, findAmong } from '#procedures'
+import { itemsOn, livesOn, versionsOf } from '#procedures/definitions'
+import { type Item, type Life, procedureCodeOf } from '#procedures/services'
+
+export type Row = z.output<typeof ItemRow>
+type Query = QueryOf<typeof listItems>
+
+const spellings = new Map<string, string>()
+
+function speltOf(name: string): string {
+  const known = spellings.get(name)
+  if (known !== undefined) return known
+  const { pinyin, initials } = spell(name)
+  spellings.set(name, `${pinyin} ${initials}`)
+  return `${pinyin} ${initials}`
+}
+
+export function rowOf(one: Item | Life): Row {
+  const { version, name, about } = one
+  const row = { version, name, about, spelt: speltOf(name.zh) }
+  if ('parts' in one) {
+    const status = one.parts.length > 0 ? 'IN_USE' : 'SUSPENDED'
+    return { ...row, code: one.code, category: null, type: null, level: null, status, instant: false, example: false }
+  }
+  const { code, category, type, level, status, promised, example = false } = one
+  return { ...row, code: procedureCodeOf(code), category, type, level, status, instant: promised === undefined, example }
+}
+
+const findableOf = ({ name, about, spelt }: Row): Findable => findable(name, about, spelt)
+const findables = new WeakMap<Row, Findable>()
+/** By the items they were made of, which stay the same until the day or the catalogue changes. */
+const made = new WeakMap<readonly Item[], { all: Row[]; real: Row[] }>()
+
+/** Things in life first. @param withExamples in a demo alone */
+export function rowsOn(day: string, withExamples: boolean): readonly Row[] {
+  const items = itemsOn(day)
+  let rows = made.get(items)
+  if (rows === undefined) {
+    const all = [...livesOn(day), ...items].map(rowOf)
+    for (const row of all) findables.set(row, findableOf(row))
+    rows = { all, real: all.filter(({ example }) => !example) }
+    made.set(items, rows)
+  }
+  return withExamples ? rows.all : rows.real
+}
+
+/** After every first day. */
+const someDay = '9999-12-31'
+
+/** New items before their first day. */
+export const rowsAhead = (day: string): Row[] =>
+  itemsOn(someDay).flatMap((item) => (versionsOf(item.code).some(({ from }) => from <= day) ? [] : { ...rowOf(item), status: 'AHEAD' }))
+
+/** The latest version, begun or not, of each item that the catalogue lists on this day for these filters. */
+export function latestOf(filters: Omit<Query, 'cursor' | 'limit' | 'view'>, day: string, withExamples: boolean): Item[] {
+  const latest = new Map(itemsOn(someDay).map((item) => [procedureCodeOf(item.code), item]))
+  return search([...rowsAhead(day), ...rowsOn(day, withExamples)], { ...filters, view: 'all' }).flatMap(
+    ({ code }) => latest.get(code) ?? [],
+  )
+}
+
+/** What people ask for most; a phone keeps their guides and forms. With the two procedures that are written by hand they are eight. */
+export const common = [
+  'life.birth',
+  'service.old-age-allowance',
+  'service.resident-health-insurance',
+  'service.residence-proof',
+  'life.retirement',
+  'life.death',
+]
+
+export function search(rows: readonly Row[], { q, category, type, level, view }: Omit<Query, 'cursor' | 'limit'>): Row[] {
+  const wanted = rows.filter(
+    (row) =>
+      (view === 'all' || row.status === 'IN_USE') &&
+      (category ?? row.category) === row.category &&
+      (type ?? row.type) === row.type &&
+      (level ?? row.level) === row.level,
+  )
+  if (view === 'common') return common.flatMap((code) => wanted.find((row) => row.code === code) ?? [])
+  if (q === undefined) return wanted
+  const found = findAmong(wanted, q, (row) => findables.get(row) ?? findableOf(row))
+  return [...found.filter(({ example }) => !example), ...found.filter(({ example }) => example)]
+}
+
+/** @throws DomainError INVALID for a cursor that was not given out */
+export function pageIn(
+  rows: readonly Row[],
+  { cursor = '0', limit }: Pick<Query, 'cursor' | 'limit'>,
+): { items: Row[]; next: string | null } {
+  if (!/^\d{1,6}$/.test(cursor)) throw wrongCursor()
+  const end = Number(cursor) + limit
+  return { items: rows.slice(Number(cursor), end), next: end < rows.length ? String(end) : null }
+}

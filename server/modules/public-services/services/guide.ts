@@ -1,0 +1,88 @@
+/** The guide 办事指南 of an item, or of one thing in life: papers, fees, times, and where it is done. */
+import { listAgencyRecords, listAnswering, receiverOf } from '#modules/directory/agencies'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import type { getItem } from '#contract/public-services/services'
+import { type Context, DomainError, type Sentence, sql } from '#platform'
+import { timeInWords } from '#procedures'
+import { findItem, findLife } from '#procedures/definitions'
+import { daysOf, deliveries, holderOf, type Item, papersOf, procedureCodeOf, specialLinks } from '#procedures/services'
+import { rowOf } from './find.ts'
+
+type Guide = ReturnsOf<typeof getItem>
+
+function sparedBy({ heldBy, issuedBy }: ReturnType<typeof papersOf>[number]): Sentence | null {
+  if (issuedBy !== undefined) return { zh: `一起办的“${issuedBy.zh}”会出具，不用交。`, en: `“${issuedBy.en}”, done with it, issues this.` }
+  if (heldBy === undefined) return null
+  const { zh, en } = holderOf(heldBy)
+  return { zh: `${zh}已有，不用交。`, en: `${en} holds it; you need not bring it.` }
+}
+
+/** Residents are not sent to an office without staff: its stand-in is named instead. */
+const withStandIns = (ctx: Context, offices: readonly Omit<Guide['offices'][number], 'receives' | 'decides'>[]) =>
+  Promise.all(
+    offices.map(async (office) => {
+      const [standIn] = await listAgencyRecords(ctx, sql`g.id = (select id from (${receiverOf(sql`${office.id}::uuid`)}) receiver)`)
+      return standIn ?? office
+    }),
+  )
+
+async function officesIn(ctx: Context, area: string, items: readonly Item[]): Promise<Guide['offices']> {
+  const nearby = (await listAnswering(ctx, area, 'ANY')).filter(({ level }) => level === 'VILLAGE' || level === 'TOWNSHIP')
+  const counters = await withStandIns(ctx, nearby)
+  const found = await Promise.all(
+    items.map(async (item) => (await listAnswering(ctx, area, item.matter)).find(({ level }) => level === item.level)),
+  )
+  const deciding = await withStandIns(
+    ctx,
+    found.filter((office) => office !== undefined),
+  )
+  const all = new Map([...counters, ...deciding].map((office) => [office.id, office]))
+  return [...all.values()].map(({ id, name, address, phone, hours }) => ({
+    id,
+    name,
+    address,
+    phone,
+    hours,
+    receives: counters.some((one) => one.id === id),
+    decides: deciding.some((one) => one.id === id),
+  }))
+}
+
+/** @param code `service.…` or `life.…` @throws DomainError NOT_FOUND */
+export async function guideOf(
+  ctx: Context,
+  code: string,
+  { area, version }: QueryOf<typeof getItem>,
+  withExamples: boolean,
+): Promise<Guide> {
+  const found = findItem(code, version) ?? findLife(code, version)
+  if (found === undefined || ('example' in found && !withExamples)) throw new DomainError('NOT_FOUND')
+  const isLife = 'parts' in found
+  const items = isLife ? found.parts.map(({ item }) => item) : [found]
+  const inWords = (limit: 'promised' | 'statutory') => {
+    const time = isLife ? { n: daysOf(found.parts, limit), unit: 'workingDays' as const } : found[limit]
+    return time && timeInWords(time)
+  }
+  const each = <One>(of: (item: Item) => readonly One[]) => [...new Set(items.flatMap(of))]
+  return {
+    ...rowOf(found),
+    from: found.from,
+    basis: each(({ basis }) => basis),
+    conditions: each(({ conditions }) => conditions),
+    situations: Object.fromEntries(items.flatMap(({ situations = {} }) => Object.entries(situations))),
+    papers: papersOf(items).map((paper) => {
+      const { key, name, basis, when = null, later = false, original = false } = paper
+      return { key, name, basis, when, spared: sparedBy(paper), later: later && !isLife, original }
+    }),
+    fees: items.flatMap(({ name, fee }) => (fee === undefined ? [] : [{ name, ...fee }])),
+    statutory: inWords('statutory') ?? { zh: '', en: '' },
+    promised: inWords('promised') ?? null,
+    links: each(({ links = [] }) => links).map((link) => specialLinks.words[link]),
+    deliveries: each((item) => item.deliveries).map((way) => deliveries.words[way]),
+    results: items.flatMap(({ result }) => result?.name ?? []),
+    // What is still done in the county town is done in one journey.
+    trips: { before: items.reduce((sum, { trips }) => sum + trips.before, 0), now: Math.max(0, ...items.map(({ trips }) => trips.now)) },
+    parts: isLife ? items.map(({ code: part, name }) => ({ code: procedureCodeOf(part), name })) : [],
+    offices: area === undefined ? [] : await officesIn(ctx, area, items),
+  }
+}

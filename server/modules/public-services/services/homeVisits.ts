@@ -1,0 +1,127 @@
+/**
+ * 上门清单: the houses at which the agent of a station has something to do. Nothing of it is stored: it is read from visits that were asked for, from mandates
+ * that name a house, and from the cases of those who gave them. Nothing says where the agent was, or when.
+ */
+import { andSucceeded } from '#modules/directory/agencies'
+import { type Consequences, listedIn, listHeld, refuseTooMany } from '#modules/core/cases'
+import type { ReturnsOf } from '#contract/operation'
+import { holds } from '#contract/roles'
+import type { listRound as operation } from '#contract/public-services/services'
+import { type Context, type Node, type Sentence, type Services, sql, type TasksOf } from '#platform'
+import type { Answers } from '#procedures'
+import { findProcedure } from '#procedures/definitions'
+
+type Errand = ReturnsOf<typeof operation>['items'][number]
+type Keys = Pick<Services, 'secrets'>
+
+interface Found extends Pick<Errand, 'id' | 'errand' | 'due'> {
+  county: string
+  procedure: string
+  version: number
+  state: string
+  /** The case that names the house: itself, or the mandate of the same person. */
+  housedBy: string
+  name: string | null
+}
+
+/** States of a service that wait for papers of its applicant. */
+const lackingPapers = ['CORRECTING', 'DEFICIENT', 'AWAITING']
+
+const findErrands = (ctx: Context, { id }: Node): Promise<Found[]> =>
+  ctx.query(sql<Found>`
+    with waiting as (select county, case_id from cases.turn where node_id = ${id} and done_on is null),
+    mandate as (
+      select k.county, k.id, k.state, k.opened_on, c.name, c.identity_hash,
+        (select e.step = 'takeOriginals' from cases.entry e where e.county = k.county and e.case_id = k.id and e.step in ('takeOriginals', 'returnOriginals')
+          order by e.place desc limit 1) as holds_originals
+      from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
+      where k.received_by = any(${andSucceeded(id)}) and k.closed_on is null and k.procedure = 'mandate'),
+    theirs as (
+      select distinct on (k.id) k.county, k.id, k.state, m.id as mandate_id, m.name, m.identity_hash
+      from mandate m join cases.concerned c on c.identity_hash = m.identity_hash and c.field in ('applicant', 'person')
+      join cases.case k on k.county = c.county and k.id = c.case_id and k.closed_on is null and k.procedure <> 'mandate'
+      where m.state = 'IN_FORCE' order by k.id, m.opened_on desc),
+    errand(county, id, errand, housed_by, name) as (
+      select k.county, k.id, 'VISIT', k.id, null from cases.case k where (k.county, k.id) in (select * from waiting) and k.procedure = 'home-visit'
+      union all select county, id, 'AGREE', id, name from mandate where state = 'ASKED'
+      union all select county, id, 'RETURN', id, name from mandate m
+        where state = 'RETURNING' or holds_originals and not exists (select from theirs t where t.identity_hash = m.identity_hash and t.state <> 'AT_STATION')
+      union all select county, id, 'DELIVER', mandate_id, name from theirs where state = 'AT_STATION' and (county, id) in (select * from waiting)
+      union all select county, id, 'COLLECT', mandate_id, name from theirs t where state = any(${lackingPapers}::text[])
+        and exists (select from cases.entry e where e.county = t.county and e.case_id = t.id and e.place = 1 and e.node_id = any(${andSucceeded(id)})))
+    select k.county, k.id, k.procedure, k.version, k.state, e.errand, e.housed_by, e.name,
+      (select min(t.due_on) from cases.turn t where t.county = k.county and t.case_id = k.id and t.done_on is null) as due
+    from errand e join cases.case k on k.county = e.county and k.id = e.id`)
+
+const text = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
+
+/** What is asked for, missing or held, in the words of whoever said so. */
+function whatOf({ errand, state, procedure, version }: Found, said: Answers): Sentence {
+  if (errand === 'COLLECT' && state !== 'CORRECTING') {
+    const { options = {} } = findProcedure(procedure, version)?.forms['apply']?.['lacking'] ?? {}
+    const papers = [said['lacking']].flat().flatMap((key) => options[text(key)] ?? [])
+    return { zh: papers.map(({ zh }) => zh).join('、'), en: papers.map(({ en }) => en).join(', ') }
+  }
+  const words = errand === 'RETURN' ? text(said['papers']) : errand === 'VISIT' || errand === 'COLLECT' ? text(said['what']) : ''
+  return { zh: words, en: words }
+}
+
+const byHouse = new Intl.Collator('zh', { numeric: true })
+
+export async function listRound(ctx: Context, keys: Keys, station: Node): Promise<Errand[]> {
+  const found = await findErrands(ctx, station)
+  const mandates = found.flatMap(({ id, county, housedBy }) =>
+    housedBy === id ? [] : { id: housedBy, county, procedure: 'mandate', version: 1 },
+  )
+  const said = await listedIn(ctx, keys, [...found, ...mandates], ['what', 'phone', 'lacking', 'papers'])
+  return found
+    .flatMap((one): Errand[] => {
+      const { id, errand, procedure, version, housedBy, name, due } = one
+      const [own = {}, house, words] = [said.get(id), text(said.get(housedBy)?.['house']).trim(), findProcedure(procedure, version)?.words]
+      if (house === '' || words === undefined) return []
+      const phone = errand === 'VISIT' ? text(own['phone']) : ''
+      return [{ id, errand, house, name: name ?? text(own['who']), phone, words, what: whatOf(one, own), due }]
+    })
+    .toSorted((a, b) => byHouse.compare(a.house, b.house) || byHouse.compare(a.errand, b.errand))
+}
+
+/** One account does not fill the round of a village. @throws DomainError INVALID */
+export async function refuseFlood(ctx: Context, procedure: string): Promise<void> {
+  const asked = (await listHeld(ctx, procedure)).filter(({ state }) => state === 'ASKED')
+  refuseTooMany(asked, (most) => ({
+    zh: `您已有${most}件在等代办员，请先取消一件，或给服务站打电话。`,
+    en: `${most} of yours wait for the agent already; cancel one first, or ring the station.`,
+  }))
+}
+
+export const ofHomeVisits: Partial<Consequences> = {
+  async opens(ctx, _keys, { defined, atOffice }) {
+    if (!atOffice) await refuseFlood(ctx, defined.code)
+    return {}
+  },
+}
+
+const mostNamed = 4
+
+/** One line on 今天: papers to collect and originals to give back wait for no office, and would stand nowhere else. */
+export const roundToGo: TasksOf = async (ctx, keys) => {
+  const { post } = ctx.caller
+  if (post?.node.kind !== 'STATION' || !holds(post.role, 'handle:case')) return []
+  const round = await listRound(ctx, keys, post.node)
+  const houses = [...new Set(round.map(({ house }) => house))]
+  if (houses.length === 0) return []
+  const named = [...houses.slice(0, mostNamed), ...(houses.length > mostNamed ? ['…'] : [])]
+  return [
+    {
+      key: `round ${post.node.id}`,
+      kind: 'services.round',
+      title: { zh: `要上门的：${houses.length}户`, en: `Houses to call at: ${houses.length}` },
+      note: { zh: named.join('、'), en: named.join(', ') },
+      act: { zh: '看清单', en: 'Open the round' },
+      href: '/console/round',
+      postId: post.id,
+      since: null,
+      due: round.flatMap(({ due }) => due ?? []).toSorted()[0] ?? null,
+    },
+  ]
+}

@@ -1,0 +1,105 @@
+/** One thing in life 一件事: once it is accepted, each of its items is begun as soon as it can be, and it is done when each has its answer. */
+import { randomUUID } from 'node:crypto'
+import { letLook, moveByItself, openFrom, readWhole, type Whole } from '#modules/core/cases'
+import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
+import { type Answers, given, kindOf, stateOf } from '#procedures'
+import { findItem, findLife, findProcedure } from '#procedures/definitions'
+import { type Item, type Part, procedureCodeOf } from '#procedures/services'
+import { dayOf } from '#rules'
+import { mendsIn } from './correctTypos.ts'
+
+/** Those that were asked for. */
+const partsIn = ({ procedure, version, life }: Whole): Part[] =>
+  findLife(procedure, version)?.parts.filter(({ item }) => (life.answers['parts'] as string[]).includes(item.code)) ?? []
+
+/** The item of a case, or those of one thing in life. */
+export const itemsIn = (whole: Whole): Item[] => [findItem(whole.procedure, whole.version) ?? partsIn(whole).map(({ item }) => item)].flat()
+
+const name = 'services.advanceLives'
+
+/** A job, since no department may read the case of another. */
+export const tellLives: Projection = {
+  name: 'services.tellLives',
+  listens: ['cases.case.moved'],
+  async apply(ctx, events) {
+    const ids = events.flatMap(({ data, subjectId }) =>
+      ['life', 'service'].includes(kindOf(String(data['procedure']))) ? [subjectId] : [],
+    )
+    if (ids.length === 0) return
+    const running = await ctx.query(sql<{ county: string; id: string }>`
+      select distinct l.county, l.id from cases.case k join cases.case l on l.county = k.county and l.id = coalesce(k.about_id, k.id)
+      where k.id = any(${ids}::uuid[]) and l.state = 'RUNNING'`)
+    for (const one of running) await addJob(ctx, name, one)
+  },
+  // What was begun stays.
+  async reset() {},
+  refills: true,
+}
+
+export const advanceLives = (keys: Services): Job => ({
+  name,
+  async work(ctx, payload) {
+    const { county, id } = payload as { county: string; id: string }
+    const whole = await readWhole(ctx, keys, sql`k.county = ${county} and k.id = ${id}`, true)
+    if (stateOf(whole.life) === 'RUNNING') await advance(ctx, keys, whole)
+  },
+})
+
+async function advance(ctx: Context, keys: Services, whole: Whole): Promise<void> {
+  const parts = partsIn(whole)
+  const begun = await ctx.query(sql<{ id: string; procedure: string; version: number; state: string }>`
+    select id, procedure, version, state from cases.case where county = ${whole.county} and about_id = ${whole.id}`)
+  const stands = (code: string) => {
+    const found = begun.find(({ procedure }) => procedure === procedureCodeOf(code))
+    return found && findProcedure(found.procedure, found.version)?.states[found.state]
+  }
+  /** Codes of the parts that nobody waits for any more. */
+  const over = new Set<string>()
+  for (const { item, after } of parts) {
+    const state = stands(item.code)
+    const needed = after.filter((code) => parts.some((part) => part.item.code === code))
+    const lacking = needed.filter((code) => stands(code)?.certificate === undefined && stands(code)?.end !== 'done')
+    if (state?.end !== undefined || (state === undefined && lacking.some((code) => over.has(code)))) over.add(item.code)
+    else if (state === undefined && lacking.length === 0) await begin(ctx, keys, whole, item, begun)
+  }
+  if (over.size < parts.length) return
+  const left = parts.filter(({ item }) => stands(item.code) === undefined).map(({ item }) => item.name.zh)
+  await moveByItself(ctx, keys, whole, 'finish', randomUUID(), left.length === 0 ? {} : { notBegun: left.join('、') })
+}
+
+/** Its department is told only what it asks itself, and need not accept it again. @param begun the items before it: what was mended there holds here */
+async function begin(ctx: Context, keys: Services, whole: Whole, item: Item, begun: readonly { id: string }[]): Promise<void> {
+  const defined = findProcedure(procedureCodeOf(item.code), item.version)
+  if (defined === undefined) throw new Error(`no item ${item.code} ${item.version}`)
+  const { situations = [], delivery, ...said } = whole.life.answers as Answers & { situations?: string[] }
+  for (const { id } of begun) Object.assign(said, mendsIn(await readWhole(ctx, keys, sql`k.county = ${whole.county} and k.id = ${id}`)))
+  const own = {
+    ...said,
+    situations: situations.filter((key) => Object.hasOwn(item.situations ?? {}, key)),
+    delivery: [delivery, 'ELECTRONIC', 'WINDOW', ...item.deliveries].find((way) => item.deliveries.some((offered) => offered === way)),
+    promise: false,
+  }
+  const life = { entryId: whole.id, name: whole.defined.words.zh, organisationId: whole.receivedBy }
+  const done = { accountId: null, byName: null, on: dayOf(ctx.now) }
+  const [first] = whole.rows
+  const answers = {
+    ...given(defined.forms[defined.opens.form] ?? {}, own),
+    life,
+    ...('unproven' in said && { unproven: said['unproven'] }),
+  }
+  const opening = {
+    ...done,
+    id: randomUUID(),
+    step: 'open',
+    side: 'citizen',
+    nodeId: first?.nodeId ?? null,
+    accountId: first?.accountId ?? null,
+    answers,
+  }
+  const recused = whole.rows.flatMap((row) =>
+    row.step === 'recuse' ? [{ ...row, id: randomUUID(), on: done.on, at: ctx.now.toISOString() }] : [],
+  )
+  const accepted = 'join' in defined.steps ? [{ ...done, id: randomUUID(), step: 'join', side: 'machine', nodeId: null, answers: {} }] : []
+  const part = await openFrom(ctx, keys, whole, { id: randomUUID(), defined, rows: [opening, ...recused, ...accepted] })
+  for (const office of whole.offices.values()) await letLook(ctx, part, office)
+}

@@ -1,0 +1,201 @@
+/**
+ * Given a county's civil affairs office with years of closed cases in a sheet, some rows bad: what is brought in, and all that does not follow from it.
+ * PAST_ROWS=50000 makes it the sheet of docs/benchmarks.md.
+ */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { cases as ofCases } from '#modules/core/cases'
+import { getCasePaper } from '#contract/core/caseDocuments'
+import * as cases from '#contract/core/cases'
+import { countCases } from '#contract/portal/overview'
+import { listPastSheets, mostPastRows, putPastCases, undoPastSheet } from '#contract/public-services/pastCases'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { sql } from '#platform'
+import { answersIn, type Cell, headOf, inParts, type SheetRow } from '#procedures'
+import { pastColumns } from '#procedures/services'
+import { addDays, checkCharacter, dayOf } from '#rules'
+import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+
+const size = Number(process.env['PAST_ROWS'] ?? 600)
+const timeout = 30_000 + size * 10
+const [county, town, village] = ['532530000000', '532530102000', '532530102201']
+const today = dayOf(new Date())
+let place: OpenTestHouse
+let at: Record<'head' | 'officer' | 'chief' | 'government', Desk>
+
+beforeAll(async () => {
+  place = await openTestHouse()
+  await fillOffices(place)
+  at = {
+    head: await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    officer: await deskAt(place, '杨民政', county, 'CIVIL_AFFAIRS'),
+    chief: await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD'),
+    government: await deskAt(place, '县长', county, undefined, 'AGENCY_HEAD'),
+  }
+})
+afterAll(() => place.close())
+
+/** Of somebody nobody can be: no place has this code. */
+function identityOf(n: number): string {
+  const digits = `530000${addDays('1930-01-01', Math.floor(n / 1000)).replaceAll('-', '')}${String(n % 1000).padStart(3, '0')}`
+  return `${digits}${checkCharacter(digits)}`
+}
+
+type Cells = Record<keyof typeof pastColumns, Cell>
+
+/** The first was closed today, the others in ten years before. */
+const good = (n: number): Cells => ({
+  former: `民〔2019〕${n}号`,
+  item: '高龄津贴',
+  name: n === 0 ? '阿依·木呷' : `李${n}`,
+  identityNumber: n % 5 === 1 ? null : identityOf(n),
+  receivedOn: n === 0 ? today : new Date(addDays(today, -20 - (n % 3650))),
+  closedOn: n === 0 ? `${today} 09:30:00` : addDays(today, -10 - (n % 3650)).replaceAll('-', '/'),
+  result: ['办结', '办结', '不予批准', '撤回'][n % 4] ?? '',
+  place: n === 0 ? '金水河镇金水河村' : '金水河镇',
+})
+
+const mistakes: [Partial<Cells>, column: string, says: string][] = [
+  [{ former: null }, '原办件编号', '空着'],
+  [{ item: '发大财' }, '事项', '事项目录里没有'],
+  [{ item: '城乡居民医保参保登记' }, '事项', '不是本单位办的'],
+  [{ name: ' ' }, '申请人', '空着'],
+  [{ identityNumber: 530_000_193_001_010_000 }, '身份证号', '改坏了'],
+  [{ former: '5.3253E+17' }, '原办件编号', '改坏了'],
+  [{ name: '#N/A' }, '申请人', '改坏了'],
+  [{ receivedOn: '2019年2月30日' }, '收件日期', '请填写日期'],
+  [{ closedOn: addDays(today, 1) }, '办结日期', '还没有到'],
+  [{ closedOn: '1999.1.1' }, '办结日期', '早于收件日期'],
+  [{ result: '在办' }, '办理结果', '请写办结'],
+  [{ place: '彝人古镇社区' }, '所在村或乡镇', '辖区里没有'],
+]
+const bad = Math.max(mistakes.length, size * 0.006)
+const badAt = new Map(Array.from({ length: bad }, (_, n) => [5 + n * Math.floor(size / bad), mistakes[n % mistakes.length]]))
+
+const rowsOf = (all: readonly Cells[]) =>
+  answersIn(pastColumns, [['历年办件'], Object.values(pastColumns).map(headOf), ...all.map((one) => Object.values(one))]).rows
+const sheet = rowsOf(Array.from({ length: size }, (_, n) => ({ ...good(n), ...badAt.get(n)?.[0] })))
+
+async function send({ person, organisationId }: Desk, rows: readonly SheetRow[], { trial = false, batchId = randomUUID() } = {}) {
+  const verdicts = []
+  for (const part of inParts(rows, mostPastRows)) {
+    const body = { trial, name: '历年办件.xlsx', rows: part.map(({ line, answers }) => ({ line, answers })) }
+    verdicts.push(...(await person.call(putPastCases, { params: { organisationId, batchId }, body })).verdicts)
+  }
+  return verdicts
+}
+const tally = (verdicts: readonly { verdict: string }[]) =>
+  Object.fromEntries([...Map.groupBy(verdicts, ({ verdict }) => verdict)].map(([verdict, those]) => [verdict, those.length]))
+const counted = async (table: string) =>
+  (await place.inside((ctx) => ctx.get(sql<{ n: number }>`select count(*)::int as n from ${sql.raw(table)}`))).n
+const find = async ({ person, organisationId }: Desk, query: { q?: string; area?: string }) =>
+  (await person.call(cases.listCases, { params: { organisationId }, query: { view: 'all', ...query } })).items
+const first = randomUUID()
+
+test('tried, each bad row is told with its column and what to do, and nothing is written', { timeout }, async () => {
+  const verdicts = await send(at.head, sheet, { trial: true })
+  expect(tally(verdicts)).toEqual({ added: size - bad, wrong: bad })
+  for (const [n, [, column, says = ''] = []] of badAt)
+    expect(verdicts[n]?.faults).toMatchObject([{ column, says: { zh: expect.stringContaining(says) } }])
+  const twice = await send(at.head, rowsOf([good(1), { ...good(2), former: '民〔２０１９〕 1号' }]), { trial: true })
+  expect(twice[1]?.faults[0]?.says.zh).toContain('与第3行相同')
+  expect(await counted('cases.case')).toBe(0)
+})
+
+test('broken off, sent twice at once, and mended: every case is there once', { timeout }, async () => {
+  const events = await counted('platform.event')
+  const begun = sheet.slice(0, 100)
+  const both = await Promise.all([1, 2].map(() => send(at.head, begun, { batchId: first })))
+  const { added = 0, same } = tally(both.flat())
+  expect(same).toBe(added)
+  expect(tally(await send(at.head, sheet, { batchId: first }))).toEqual({ added: size - bad - added, same: added, wrong: bad })
+  expect(tally(await send(at.head, rowsOf([good(0), ...[...badAt.keys()].map(good)])))).toEqual({ added: bad, same: 1 })
+  const other = await send(at.head, rowsOf([{ ...good(0), name: '别人' }]))
+  expect(other[0]?.faults[0]?.says.zh).toContain('内容不同')
+  expect([await counted('cases.case'), await counted('cases.packed'), await counted('cases.entry')]).toEqual([size, size, 0])
+  // Messages, links and counters all follow from events.
+  expect(await counted('platform.event')).toBe(events)
+})
+
+test('it is found by former number, name, identity number and place, and says how it came', async () => {
+  for (const query of [{ q: '民〔2019〕0号' }, { q: '阿依.木' }, { q: identityOf(0) }, { area: village }])
+    expect(await find(at.officer, query)).toMatchObject([{ name: '阿依·木呷', words: { zh: '高龄津贴' }, due: null, late: false }])
+  const caseId = (await find(at.government, { q: '民〔2019〕0号' }))[0]?.id ?? ''
+  expect(await find(at.chief, { q: '民〔2019〕0号' })).toEqual([])
+  const params = { organisationId: at.officer.organisationId, caseId }
+  const whole = await at.officer.person.call(cases.getCase, { params })
+  expect(whole).toMatchObject({ stateWords: { zh: '历史办件：办结' }, certified: false, steps: [], clocks: [], waitsFor: [] })
+  expect(whole.entries.at(-1)).toMatchObject({
+    words: { zh: expect.stringContaining('从表格导入') },
+    by: { zh: expect.stringMatching(/民政局 马局长$/) },
+    on: today,
+    answers: { sheet: { name: '历年办件.xlsx' } },
+  })
+  expect(JSON.stringify(whole)).not.toContain(identityOf(0))
+  const receipt = await at.officer.person.refusal(getCasePaper, { params: { ...params, entryId: whole.entries[0]?.id ?? '' } })
+  expect(receipt.code).toBe('NOT_FOUND')
+})
+
+test('no number counts it, though it was closed today; nobody has it to do, and nobody opens one by hand', async () => {
+  const { person, organisationId } = at.head
+  const { systems } = await person.call(countCases, { params: { organisationId } })
+  expect(systems.flatMap(({ figures }) => Object.values(figures)).filter((n) => n !== 0)).toEqual([])
+  for (const measure of ofCases.measures ?? [])
+    expect(await place.inside((ctx) => ctx.query(measure.rows(undefined, '2000-01-01')))).toEqual([])
+  expect(await at.officer.waiting()).toEqual([])
+  const answers = { former: '1', applicant: { name: '甲', identityNumber: identityOf(1), phone: '' }, place: '乙' }
+  const body = { procedure: 'past.old-age-allowance', version: 1, answers }
+  const refused = await person.refusal(cases.openCase, { params: { organisationId, caseId: randomUUID() }, body })
+  expect(refused.code).toBe('NOT_ALLOWED')
+})
+
+test('a township brings in any item, but of its own villages only', async () => {
+  const rows = rowsOf([
+    { ...good(1), item: '城乡居民医保参保登记' },
+    { ...good(2), place: '金河镇' },
+  ])
+  expect((await send(at.chief, rows)).map(({ verdict }) => verdict)).toEqual(['added', 'wrong'])
+})
+
+test('a sheet is taken back by its own office, with a case that was erased meanwhile; both are audited', { timeout }, async () => {
+  const { person, organisationId } = at.head
+  const caseId = (await find(at.head, { q: '民〔2019〕2号' }))[0]?.id ?? ''
+  await person.call(cases.eraseCase, { params: { organisationId, caseId }, purpose: '本人要求删除' })
+  expect(tally(await send(at.head, sheet.slice(2, 3)))).toEqual({ same: 1 })
+  await at.chief.person.call(undoPastSheet, { params: { organisationId: at.chief.organisationId, batchId: first } })
+  expect(await counted('cases.case')).toBe(size + 1)
+  while ((await person.call(undoPastSheet, { params: { organisationId, batchId: first } })).left > 0);
+  for (const table of ['case', 'concerned', 'packed', 'turn']) expect(await counted(`cases.${table}`)).toBe(bad + 1)
+  expect((await person.call(listPastSheets, { params: { organisationId } })).items).toMatchObject([
+    { cases: bad, byName: '马局长', on: today },
+  ])
+  await place.catchUp()
+  const audited = await place.inside((ctx) =>
+    ctx.query(sql`select operation, sum(row_count)::int as rows from platform.audit where subject_id = ${first} group by 1 order by 1`),
+  )
+  expect(audited).toEqual(['services.putPastCases', 'services.undoPastSheet'].map((operation) => ({ operation, rows: size - bad })))
+})
+
+test('what a sheet says was paid within the year speaks against a second grant, and is not erased; what is older or was refused does not', async () => {
+  const recent = { receivedOn: addDays(today, -40), closedOn: addDays(today, -30), result: '办结' }
+  const long = { receivedOn: addDays(today, -400), closedOn: addDays(today, -366) }
+  const said = [recent, { ...recent, ...long }, { ...recent, result: '不予批准' }]
+  const cells = said.map((one, n) => ({ ...good(0), ...one, former: `近${n}`, identityNumber: identityOf(800_000 + n) }))
+  await send(at.head, rowsOf(cells))
+  const ids = []
+  for (const { identityNumber } of cells) {
+    const answers = { applicant: { name: '李老根', identityNumber, phone: '' }, account: '6230000000001234', delivery: 'ELECTRONIC' }
+    const id = await at.chief.open('service.old-age-allowance', answers, village)
+    await at.chief.take(id, 'accept')
+    await at.officer.take(id, 'examine', { fits: true })
+    ids.push(id)
+  }
+  const [again = '', ...others] = ids
+  for (const id of others) await at.head.take(id, 'grant', { amount: 5000 })
+  const { id: caseId = '', number = '' } = (await find(at.head, { q: '近0' }))[0] ?? {}
+  expect(await at.head.refused(again, 'grant', { amount: 5000 })).toContain(`已经批准过（${cases.numberInParts(number)}）`)
+  const erasing = { params: { organisationId: at.head.organisationId, caseId }, purpose: '本人要求删除' }
+  expect((await at.head.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
+  await at.head.take(again, 'distinguish', { difference: '满90岁，提高标准' })
+  await at.head.take(again, 'grant', { amount: 10_000 })
+})

@@ -1,0 +1,165 @@
+/** Past cases from a sheet: each row is judged against the catalogue, the office's area and what was brought in before; the good ones become closed cases. */
+import { randomUUID } from 'node:crypto'
+import { alreadyIn, bringIn, type Closed, takeAway } from '#modules/core/cases'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import type * as contract from '#contract/public-services/pastCases'
+import { type Context, DomainError, inTurn, type Node, type Services, sql } from '#platform'
+import { itemsOn, versionsOf } from '#procedures/definitions'
+import {
+  faultAt,
+  type Item,
+  pastCodeOf,
+  type PastFault,
+  pastIn,
+  type PastRow,
+  plainFormer as plain,
+  repeatedIn,
+} from '#procedures/services'
+import { dayOf } from '#rules'
+
+type Verdicts = ReturnsOf<typeof contract.putPastCases>['verdicts']
+
+interface Place {
+  code: string
+  /** With the township before a village. */
+  name: string
+}
+
+/** Things by each of the names they go by. */
+function byNames<Thing>(things: readonly Thing[], namesOf: (thing: Thing) => string[]): (typed: string) => Thing[] {
+  const named = new Map<string, Thing[]>()
+  for (const thing of things) for (const name of new Set(namesOf(thing).map(plain))) named.set(name, [...(named.get(name) ?? []), thing])
+  return (typed) => named.get(plain(typed)) ?? []
+}
+
+/** Counties, townships and villages of the office's area: by code, by name, or with the name of what is above them before it. */
+async function placesOf(ctx: Context, office: Node): Promise<(typed: string) => Place[]> {
+  const areas = await ctx.query(sql<Place & { own: string[]; above: string[] }>`
+    select a.code, case when a.level = 'VILLAGE' then p.short_name else '' end || a.short_name as name,
+      array[a.name, a.short_name] as own, array[p.name, p.short_name] as above
+    from agencies.agency g join areas.area a on g.area_code = any(a.above || a.code) join areas.area p on p.code = a.parent_code
+    where g.id = ${office.id} and a.level in ('COUNTY', 'TOWNSHIP', 'VILLAGE')`)
+  return byNames(areas, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + name))])
+}
+
+/** Items by code or by any name they ever had, also those that are no longer offered. */
+const itemsNamed = (today: string, withExamples: boolean): ((typed: string) => Item[]) =>
+  byNames(
+    itemsOn(today).filter(({ example }) => withExamples || example !== true),
+    ({ code, basicCode = code }) => [code, basicCode, ...versionsOf(code).map(({ name }) => name.zh)],
+  )
+
+/** What a row says of an item and a place, or why that is not this office's to say. A counter for all matters has received every item. */
+async function judgeAt(ctx: Context, office: Node, withExamples: boolean) {
+  const itemsCalled = itemsNamed(dayOf(ctx.now), withExamples)
+  const placesCalled = await placesOf(ctx, office)
+  const { matters } = await ctx.get(sql<{ matters: string[] }>`
+    select array(select matter from agencies.charge where agency_id = ${office.id}) as matters`)
+  return (row: PastRow): { item: Item | undefined; place: Place | undefined; faults: PastFault[] } => {
+    const [[item, ...alike], [place, ...namesakes]] = [itemsCalled(row.item), placesCalled(row.place)]
+    const faults = [
+      item === undefined &&
+        faultAt('item', '事项目录里没有，请照目录写名称或事项代码', 'The catalogue has no such item; give its name or code as there'),
+      alike.length > 0 && faultAt('item', '有几个事项同名，请写事项代码', 'Several items have this name; give the code'),
+      item !== undefined &&
+        !matters.some((matter) => matter === 'ANY' || matter === item.matter) &&
+        faultAt('item', '不是本单位办的事项，请交给主管部门导入', 'This office does not do this item; its department brings it in'),
+      place === undefined &&
+        faultAt('place', '本单位的辖区里没有，请写现在的名称或12位区划代码', 'Not in the area of this office; give today’s name or code'),
+      namesakes.length > 0 &&
+        faultAt(
+          'place',
+          `有几处同名，请写成“${place?.name}”，或写区划代码`,
+          'Several have this name; put the township before it, or give the code',
+        ),
+    ]
+    return { item, place, faults: faults.filter((fault) => fault !== false) }
+  }
+}
+
+const differs = faultAt(
+  'former',
+  '这个编号导入过，内容不同。上次的错了就先撤销那次导入',
+  'This number was brought in with other contents. If those were wrong, take that sheet back first',
+)
+
+/** @throws DomainError ID_TAKEN when the sheet is another office's */
+export async function putPastCases(
+  ctx: Context,
+  services: Pick<Services, 'secrets' | 'demo'>,
+  office: Node,
+  sheetId: string,
+  { trial, name, rows }: BodyOf<typeof contract.putPastCases>,
+): Promise<Verdicts> {
+  const today = dayOf(ctx.now)
+  const judge = await judgeAt(ctx, office, services.demo)
+  const repeated = repeatedIn(rows)
+  const judged = rows.map(({ answers }, n) => {
+    const { row, faults: own } = pastIn(answers, today)
+    const { item, place, faults: held } = judge(row)
+    const faults = [...own, ...(repeated[n] ?? []), ...held.filter(({ column }) => !own.some((fault) => fault.column === column))]
+    const isGood = faults.length === 0 && item !== undefined && place !== undefined
+    return { faults, closed: isGood ? closedOf(ctx, row, item, place, { entryId: sheetId, name, organisationId: office.id }) : undefined }
+  })
+  const good = judged.flatMap(({ closed }) => closed ?? [])
+  // Two who send the same rows at once: the second sees those of the first.
+  if (!trial) await inTurn(ctx, `past cases ${office.id}`)
+  const before = await alreadyIn(ctx, services, office, good)
+  const known = new Map(good.map((closed, n) => [closed, before[n]]))
+  const added = good.filter((closed) => known.get(closed) === undefined)
+  if (!trial && added.length > 0) {
+    const kept = await ctx.query(sql`
+      insert into services.past_sheet as s (id, node_id, name, by_name, cases) values (${sheetId}, ${office.id}, ${name}, ${ctx.account.name}, ${added.length})
+      on conflict (id) do update set cases = s.cases + excluded.cases where s.node_id = excluded.node_id returning id`)
+    if (kept.length === 0) throw new DomainError('ID_TAKEN')
+    await bringIn(ctx, services, office, sheetId, added)
+    ctx.audit({ operation: 'services.putPastCases', county: office.county, subjectId: sheetId, rows: added.length })
+  }
+  return judged.map(({ faults, closed }) => {
+    if (closed === undefined) return { verdict: 'wrong', faults }
+    if (known.get(closed) === 'other') return { verdict: 'wrong', faults: [differs] }
+    return { verdict: known.get(closed) === 'same' ? 'same' : 'added', faults }
+  })
+}
+
+/** The case of a good row. Its time line: the two days that the sheet gives, and today. */
+function closedOf(
+  ctx: Context,
+  row: PastRow,
+  item: Item,
+  place: Place,
+  sheet: Record<'entryId' | 'name' | 'organisationId', string>,
+): Closed {
+  const { former, name, identityNumber, receivedOn, closedOn, result } = row
+  const applicant = { name, identityNumber, phone: '' }
+  const entry = (step: string, on: string, state: string, answers: Closed['rows'][number]['answers']) => {
+    const at = `${on}T00:00:00+08:00`
+    return { id: randomUUID(), step, side: 'office', nodeId: sheet.organisationId, accountId: null, byName: null, on, at, state, answers }
+  }
+  const by = { accountId: ctx.account.id, byName: ctx.account.name, at: ctx.now.toISOString() }
+  const rows = [
+    entry('open', receivedOn, 'RECEIVED', { former, applicant, place: place.name }),
+    entry('close', closedOn, 'CLOSED', { result }),
+    { ...entry('bringIn', dayOf(ctx.now), result, { sheet }), ...by },
+  ]
+  const procedure = pastCodeOf(item.code)
+  return { former, procedure, version: item.version, areaCode: place.code, openedOn: receivedOn, closedOn, state: result, applicant, rows }
+}
+
+export const listPastSheets = (ctx: Context, office: Node) =>
+  ctx.query(sql<ReturnsOf<typeof contract.listPastSheets>['items'][number]>`
+    select id, name, (made_at at time zone 'Asia/Shanghai')::date as "on", by_name, cases from services.past_sheet
+    where node_id = ${office.id} order by made_at desc limit 200`)
+
+const undoneAtOnce = 2000
+
+/** Deletes up to `most` of its cases, and with the last the sheet. @returns how many are left */
+export async function undoPastSheet(ctx: Context, office: Node, sheetId: string, most = undoneAtOnce): Promise<number> {
+  await inTurn(ctx, `past cases ${office.id}`)
+  const gone = await takeAway(ctx, office, sheetId, most)
+  if (gone > 0) ctx.audit({ operation: 'services.undoPastSheet', county: office.county, subjectId: sheetId, rows: gone })
+  const isIt = sql`id = ${sheetId} and node_id = ${office.id}`
+  const sheet = await ctx.find(sql<{ cases: number }>`update services.past_sheet set cases = cases - ${gone} where ${isIt} returning cases`)
+  await ctx.query(sql`delete from services.past_sheet where ${isIt} and cases = 0`)
+  return sheet?.cases ?? 0
+}

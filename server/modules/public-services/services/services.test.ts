@@ -1,0 +1,783 @@
+/** Given a village station, its township and the county's departments: items of each kind from the form to the result, and what can go wrong on the way. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { closeAgency } from '#contract/directory/agencies'
+import * as cases from '#contract/core/cases'
+import { getCasePaper } from '#contract/core/caseDocuments'
+import { getCertificate } from '#contract/core/certificates'
+import { putFile } from '#contract/portal/files'
+import { countCases } from '#contract/portal/overview'
+import { listNotifications } from '#contract/portal/notifications'
+import * as partners from '#contract/public-services/partners'
+import { getItem, listItemForms, listItems, listRound } from '#contract/public-services/services'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { setClock, sql } from '#platform'
+import { addDays, calendarChanges, checkCharacter, dayOf } from '#rules'
+import { agreed } from '../../../test/approvals.ts'
+import { type Desk, deskAt, fillOffices, lastPaper } from '../../../test/offices.ts'
+import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { readPdf } from '../../../test/pdf.ts'
+
+const [county, town, village] = ['532530000000', '532530102000', '532530102201']
+const nowhere = 'http://127.0.0.1:9'
+let place: OpenTestHouse
+let resident: Person
+let at: Record<
+  'station' | 'window' | 'colleague' | 'chief' | 'civil' | 'civilHead' | 'health' | 'healthHead' | 'insurance' | 'insuranceHead',
+  Desk
+>
+
+beforeAll(async () => {
+  // A Monday, with no holiday in the weeks after it.
+  setClock('2026-03-02T10:00:00+08:00')
+  place = await openTestHouse(undefined, { webhookOrigins: [nowhere] })
+  await fillOffices(place)
+  at = {
+    station: await deskAt(place, '普代办', village),
+    window: await deskAt(place, '罗窗口', town),
+    colleague: await deskAt(place, '何窗口', town),
+    chief: await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD'),
+    civil: await deskAt(place, '杨民政', county, 'CIVIL_AFFAIRS'),
+    civilHead: await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    health: await deskAt(place, '段卫健', county, 'HEALTH'),
+    healthHead: await deskAt(place, '孙局长', county, 'HEALTH', 'AGENCY_HEAD'),
+    insurance: await deskAt(place, '周医保', county, 'HEALTH_INSURANCE'),
+    insuranceHead: await deskAt(place, '吴局长', county, 'HEALTH_INSURANCE', 'AGENCY_HEAD'),
+  }
+  resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+})
+afterAll(() => place.close())
+
+let made = 0
+/** Somebody nobody can be: no place has this code. */
+function person(name: string, born = '19400102') {
+  const digits = `530000${born}${String((made += 1)).padStart(3, '0')}`
+  return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
+}
+const today = () => dayOf(new Date())
+const account = '6230000000001234'
+const allowance = 'service.old-age-allowance'
+const forAllowance = (more: object = {}) => ({ applicant: person('李老根'), account, delivery: 'ELECTRONIC', ...more })
+const secret = 'K7P29QXM4T'
+const opening = (procedure: string, answers: object, areaCode = village) => ({
+  procedure,
+  version: 1,
+  areaCode,
+  answers: { ...answers },
+  secret,
+})
+const apply = (procedure: string, answers: object) =>
+  resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body: opening(procedure, answers) })
+const own = (caseId: string) => resident.call(cases.getMyCase, { params: { caseId } })
+const read = ({ person: who, organisationId }: Desk, caseId: string) => who.call(cases.getCase, { params: { organisationId, caseId } })
+const refusedAt = async ({ person: who, organisationId }: Desk, body: ReturnType<typeof opening>) =>
+  (await who.refusal(cases.openCase, { params: { organisationId, caseId: randomUUID() }, body })).fields[0]
+
+async function decide(caseId: string, officer: Desk, head: Desk, answers = {}) {
+  await officer.take(caseId, 'examine', { fits: true })
+  await head.take(caseId, 'grant', answers)
+}
+
+async function goTo(day: string) {
+  setClock(`${day}T10:00:00+08:00`)
+  await doWhole(place.house, 'cases.keepTime')
+}
+
+describe('the catalogue', () => {
+  const find = async (q: string) => (await place.stranger.call(listItems, { query: { q } })).items.map(({ code }) => code)
+
+  test('an item is found by its name, its pinyin and its initials; examples only in a demo', async () => {
+    for (const q of ['高龄', 'gaolingjintie', 'gljt', "gao'ling jin’tie"]) expect((await find(q))[0]).toBe(allowance)
+    expect(await find('示例')).toEqual([])
+    expect((await place.stranger.call(listItemForms, { query: { limit: 2 } })).items[0]).toMatchObject({
+      code: 'life.birth',
+      opens: 'apply',
+    })
+  })
+
+  test('the guide says what need not be brought and why, and where to go', async () => {
+    const { papers, offices } = await place.stranger.call(getItem, { params: { code: 'life.birth' }, query: { area: village } })
+    const spared = Object.fromEntries(papers.map(({ key, spared: why }) => [key, why?.zh]))
+    expect(spared).toMatchObject({ 'identity-card': '公安部门已有，不用交。', 'birth-certificate': expect.stringContaining('会出具') })
+    expect(papers).toHaveLength(Object.keys(spared).length)
+    expect(offices[0]).toMatchObject({ id: at.station.organisationId, decides: false })
+  })
+})
+
+describe('an item that takes its time', () => {
+  test('is received at the station, accepted, examined, decided by another and handed over in the village', async () => {
+    const id = await at.station.open(allowance, forAllowance({ delivery: 'STATION' }), village)
+    await at.window.take(id, 'accept')
+    expect(await at.civil.waiting()).toContain('高龄津贴：已受理，审查中')
+    await at.civilHead.take(id, 'examine', { fits: true })
+    expect(await at.civilHead.refused(id, 'grant', { amount: 5000 })).toContain('另一个人')
+    const deputy = await deskAt(place, '副局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+    await deputy.take(id, 'grant', { amount: 5000 })
+    expect(await at.station.waiting()).toEqual(['高龄津贴：已批准，到村服务站领取'])
+    expect(await lastPaper(at.station, id)).toContain('50.00元')
+    await at.station.take(id, 'handAtStation')
+    await place.catchUp()
+    const { systems } = await at.window.person.call(countCases, { params: { organisationId: at.window.organisationId } })
+    expect(systems.find(({ code }) => code === 'services')?.figures).toMatchObject({ opened: 1, closed: 1, open: 0 })
+  })
+
+  test('goes to the office above when its station is closed, whether it waits there already or comes later', async () => {
+    const other = '532530102202'
+    const [station, centre] = [await deskAt(place, '旧站', other), at.window]
+    const ids = [await station.open(allowance, forAllowance({ delivery: 'STATION' }), other)]
+    ids.push(await station.open(allowance, forAllowance({ delivery: 'STATION' }), other))
+    const [early = '', late = ''] = ids
+    for (const id of ids) await centre.take(id, 'accept')
+    await decide(early, at.civil, at.civilHead, { amount: 5000 })
+    const proof = await station.open('service.residence-proof', { applicant: person('白阿妹'), purpose: '入学' }, other)
+    const closing = { params: { agencyId: station.organisationId }, body: { successorId: centre.organisationId, source: '镇政府决定' } }
+    const second = await deskAt(place, '县长', county, undefined, 'AGENCY_HEAD')
+    await agreed(second.person, () => at.chief.person.call(closeAgency, closing))
+    await decide(late, at.civil, at.civilHead, { amount: 5000 })
+    await place.catchUp()
+    expect((await centre.waiting()).join()).toMatch(/^(?=.*高龄津贴2件：已批准)(?=.*居住.*待当场办理)/)
+    for (const id of ids) await centre.take(id, 'handAtStation')
+    await centre.take(proof, 'issue')
+    const params = { organisationId: centre.organisationId }
+    const { items } = await centre.person.call(cases.listCases, { params, query: { view: 'all' } })
+    expect(items.filter(({ id }) => id === early)).toHaveLength(1)
+  })
+
+  test('when its time is extended, the applicant is told and has a paper with the reason and the new day', async () => {
+    const answers = { applicant: person('王小四'), businessName: '小四理发店', premises: '村口', delivery: 'ELECTRONIC', promise: false }
+    const { id } = await apply('service.public-hygiene', answers)
+    await at.window.take(id, 'accept')
+    await place.catchUp()
+    await at.healthHead.take(id, 'extend', { reason: '道路中断' })
+    const [, month, day] = ((await own(id)).clocks[0]?.due ?? '').split('-').map(Number)
+    expect(await lastPaper(at.healthHead, id)).toMatch(new RegExp(`延长办理期限告知书.*道路中断.*${month}月${day}日前`))
+    await place.catchUp()
+    expect((await resident.call(listNotifications, { query: {} })).items[0]?.title.zh).toContain('延长办理期限')
+    await at.health.take(id, 'stop', { reason: '不开了' })
+  })
+
+  test('is done on the spot where the item is instant', async () => {
+    const id = await at.station.open('service.residence-proof', { applicant: person('白\u{30edd}'), purpose: '孩子入学' }, village)
+    await at.station.take(id, 'issue')
+    expect(await lastPaper(at.station, id), 'a letter that no font has').toContain('白[U+30EDD]')
+    expect(await read(at.station, id)).toMatchObject({ end: 'done', entries: [{}, { paper: { zh: '在本村居住情况证明' } }] })
+  })
+
+  test('granted on a promise, it is revoked when that was untrue', async () => {
+    const answers = { applicant: person('王小二'), goods: '米线', premises: '村口', delivery: 'ELECTRONIC', promise: true }
+    const { id } = await apply('service.food-stall-filing', answers)
+    await at.window.take(id, 'accept')
+    expect(await own(id)).toMatchObject({ state: 'CHECKING' })
+    expect(await at.window.refused(id, 'check', { fits: true })).toContain('另一个人')
+    await at.colleague.take(id, 'check', { fits: false })
+    await at.chief.take(id, 'revoke', { reason: '没有健康证' })
+    expect(await lastPaper(at.chief, id)).toContain('行政复议')
+    const again = await apply('service.food-stall-filing', answers)
+    expect(await at.window.refused(again.id, 'accept')).toContain('承诺不实')
+    await at.window.take(again.id, 'acceptAsUsual', { reason: '今年有过承诺不实' })
+    expect(await own(again.id)).toMatchObject({ state: 'ACCEPTED' })
+    await at.window.take(again.id, 'stop', { reason: '不再经营' })
+  })
+
+  test('a clerk stands aside in a case of their family, and a colleague has it', async () => {
+    const { id } = await apply(allowance, forAllowance())
+    await at.window.take(id, 'recuse')
+    expect(await at.window.refused(id, 'accept')).toContain('回避')
+    expect(await at.window.waiting()).toEqual([])
+    expect(await at.colleague.waiting()).toEqual(['高龄津贴：待受理'])
+    await at.colleague.take(id, 'stop', { reason: '申请人已经去世' })
+  })
+
+  test('of somebody who has died is ended by the office, with the reason on paper', async () => {
+    const id = await at.station.open(allowance, forAllowance(), village)
+    await at.window.take(id, 'accept')
+    await at.civil.take(id, 'stop', { reason: '申请人已于3月1日去世' })
+    expect(await lastPaper(at.civil, id)).toMatch(/终止办理告知书.*申请人已于3月1日去世/s)
+    expect(await read(at.station, id)).toMatchObject({ end: 'withdrawn', waitsFor: [], certified: false })
+  })
+
+  test('takes its scans out of the clerk’s own space, which would be full after thirty cases of eighty pages', async () => {
+    const page = () => ({ params: { fileId: randomUUID() }, query: { name: '1.pdf' }, body: Buffer.from('%PDF-1.4\n%%EOF') })
+    const { id: fileId, name, mediaType } = await at.station.person.call(putFile, page())
+    await place.inside((ctx) => ctx.query(sql`update platform.file set bytes = 2 ^ 31 where id = ${fileId}`))
+    expect((await at.station.person.refusal(putFile, page())).code).toBe('QUOTA_FULL')
+    await at.station.open(allowance, forAllowance({ scans: [{ fileId, name, mediaType }] }), village)
+    await at.station.person.call(putFile, page())
+  })
+
+  test('is not opened for a child without a guardian, nor for the dead by themselves, nor sent to a station that was not named', async () => {
+    const child = person('李小宝', '20150102')
+    const parent = person('李阿爸')
+    const refused = async (procedure: string, answers: object, area?: string) =>
+      (await refusedAt(at.window, opening(procedure, answers, area)))?.path
+    expect(await refused(allowance, forAllowance({ applicant: child }))).toBe('body.answers.by')
+    expect(await refused(allowance, forAllowance({ applicant: parent, by: 'FAMILY', proxy: child }))).toBe('body.answers.proxy')
+    expect(await refused(allowance, forAllowance({ delivery: 'STATION' }), town)).toBe('body.answers.delivery')
+    const died = { applicant: parent, deceased: parent, diedOn: today(), delivery: 'WINDOW' }
+    expect(await refused('service.death-certificate', died)).toBe('body.answers.deceased')
+    const claimed = await resident.refusal(cases.openMyCase, {
+      params: { caseId: randomUUID() },
+      body: opening(allowance, forAllowance({ mandated: true })),
+    })
+    expect(claimed.fields[0]?.path).toBe('body.answers.mandated')
+  })
+})
+
+test('a department’s own system, down when the case came, finds it afterwards, reads it whole and answers; nobody types twice', async () => {
+  const register = async ({ person: head, organisationId: agencyId }: Desk) => {
+    const params = { agencyId, partnerId: randomUUID() }
+    const { keys } = await head.call(partners.putPartner, { params, body: { name: '业务系统', kind: 'DEPARTMENT', webhook: nowhere } })
+    return { params, secret: keys?.key ?? '' }
+  }
+  const [system, other] = [await register(at.civilHead), await register(at.healthHead)]
+  const answers = forAllowance()
+  const { id: caseId, number } = await apply(allowance, answers)
+  const asked = { params: { caseId }, secret: system.secret }
+  expect((await place.stranger.refusal(partners.getGivenCase, asked)).code, 'before it is accepted').toBe('NOT_FOUND')
+  await at.window.take(caseId, 'accept')
+  await place.catchUp()
+  const { items } = await at.civilHead.person.call(partners.listDeliveries, { params: system.params })
+  expect(items.find(({ subject }) => subject === number)).toMatchObject({ type: 'yigongli.case.moved', state: 'WAITING' })
+  expect((await place.stranger.call(partners.listGivenCases, { secret: system.secret })).items).toMatchObject([{ id: caseId }])
+  expect(await place.stranger.call(partners.getGivenCase, asked)).toMatchObject({ answers, entries: 2 })
+  expect((await place.stranger.refusal(partners.getGivenCase, { ...asked, secret: other.secret })).code).toBe('NOT_FOUND')
+  const step = (name: string, said: Record<string, unknown>, official: string, seen: number) => ({
+    ...asked,
+    params: { caseId, entryId: randomUUID() },
+    body: { step: name, answers: said, official, seen },
+  })
+  const examined = step('examine', { fits: true }, 'M017', 2)
+  for (let sent = 0; sent < 2; sent += 1) await place.stranger.call(partners.moveGivenCase, examined)
+  expect((await place.stranger.refusal(partners.moveGivenCase, step('grant', { amount: 5000 }, 'M017', 3))).code).toBe('SAME_PERSON')
+  expect((await place.stranger.refusal(partners.moveGivenCase, step('withdraw', {}, 'M001', 3))).code).toBe('WRONG_STATE')
+  const granted = step('grant', { amount: 5000 }, 'M001', 3)
+  // Whatever staff number it gives: not by the same key, another of the same holder, or that holder's own hand.
+  for (const { secret: key } of [system, await register(at.civilHead)])
+    expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('SAME_PERSON')
+  expect(await at.civilHead.refused(caseId, 'grant', { amount: 5000 })).toContain('另一个人')
+  // Nor by the key of a head who has left, or of one above, who decides nothing here at a desk.
+  const [gone, mayor] = [
+    await deskAt(place, '前局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    await deskAt(place, '常务副县长', county, undefined, 'AGENCY_HEAD'),
+  ]
+  const unfit = [await register(gone), await register({ ...mayor, organisationId: at.civil.organisationId })]
+  await place.inside((ctx) =>
+    ctx.query(sql`update platform.post set from_day = '2026-01-01', until_day = '2026-02-01' where id = ${gone.person.postId}`),
+  )
+  for (const { secret: key } of unfit) {
+    expect((await place.stranger.refusal(partners.listGivenCases, { secret: key })).code).toBe('NOT_ALLOWED')
+    expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('NOT_ALLOWED')
+    expect((await place.stranger.refusal(partners.getGivenCase, { ...asked, secret: key })).code).toBe('NOT_ALLOWED')
+  }
+  const deputys = await register(await deskAt(place, '分管局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'))
+  await place.stranger.call(partners.moveGivenCase, { ...granted, secret: deputys.secret })
+  expect(await own(caseId)).toMatchObject({ end: 'done', entries: { length: 4 } })
+})
+
+test('a complaint goes to the bureau, which may then read the case; its office learns nothing, and the prefecture reviews', async () => {
+  const [bureau, above] = [await deskAt(place, '县政务', county, 'ANY'), await deskAt(place, '州政务', '532500000000', 'ANY')]
+  const hidden = async ({ person: who, organisationId }: Desk, caseId: string) =>
+    (await who.refusal(cases.getCase, { params: { organisationId, caseId } })).code
+  const running = await apply(allowance, forAllowance())
+  const others = await read(at.station, await at.station.open(allowance, forAllowance(), village))
+  const about = (number: string) => ({ ground: 'PAPERS', what: '要我再开一张证明', number })
+  for (const number of [others.number, '53253026030000000', '尾号1234']) {
+    const body = opening('service-complaint', about(number))
+    const { fields } = await resident.refusal(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+    expect(fields[0]).toMatchObject({ path: 'body.answers.number', message: expect.stringContaining('没有这个编号') })
+  }
+  expect(await hidden(bureau, running.id)).toBe('NOT_FOUND')
+  const { id: caseId } = await apply('service-complaint', about(running.number))
+  expect(await bureau.waiting()).toEqual(['办事投诉：待核实答复'])
+  expect((await read(bureau, running.id)).steps).toEqual([])
+  expect([await hidden(at.window, caseId), await hidden(above, running.id)]).toEqual(['NOT_FOUND', 'NOT_FOUND'])
+  await at.window.take(running.id, 'stop', { reason: '不办了' })
+  await bureau.take(caseId, 'answer', { answer: '已要求窗口改正' })
+  const body = { step: 'object', answers: { objection: '窗口把件终止了' }, seen: 2 }
+  await resident.call(cases.moveMyCase, { params: { caseId, entryId: randomUUID() }, body })
+  expect(await read(above, running.id)).toMatchObject({ state: 'STOPPED' })
+  await above.take(caseId, 'review', { answer: '重新受理' })
+  expect(await own(caseId)).toMatchObject({ end: 'done' })
+  expect(await hidden(bureau, running.id), 'once it is over').toBe('NOT_FOUND')
+  const privately = { params: { caseId: randomUUID() }, body: opening('service-complaint', about(others.number)) }
+  expect((await at.window.person.refusal(cases.openMyCase, privately)).fields[0]?.path).toBe('body.answers.number')
+  const written = await at.window.open('service-complaint', about(running.number), village)
+  expect(await hidden(at.window, written), 'who handled it').toBe('NOT_FOUND')
+  expect(await at.colleague.refused(written, 'withdraw')).toContain('本人撤回')
+  await at.window.take(others.id, 'stop', { reason: '不办了' })
+})
+
+describe('what an attack found', () => {
+  const byKey = (caseId: string, key: string, step: string, answers: Record<string, unknown>, seen: number) => ({
+    params: { caseId, entryId: randomUUID() },
+    secret: key,
+    body: { step, answers, official: step, seen },
+  })
+
+  test('nobody grants themselves anything: not on a promise, and not by the key of a system', async () => {
+    const stall = { applicant: person('罗窗口'), goods: '米线', premises: '村口', delivery: 'ELECTRONIC', promise: true }
+    const licence = await at.window.open('service.food-stall-filing', stall, village)
+    expect(await at.window.refused(licence, 'accept')).toContain('本人的办件')
+    await at.window.take(licence, 'recuse')
+    const money = await at.station.open(allowance, forAllowance({ applicant: person('马局长') }), village)
+    await at.window.take(money, 'accept')
+    const params = { agencyId: at.civilHead.organisationId, partnerId: randomUUID() }
+    const { keys } = await at.civilHead.person.call(partners.putPartner, {
+      params,
+      body: { name: '自己的', kind: 'DEPARTMENT', webhook: '' },
+    })
+    const refusal = await place.stranger.refusal(partners.moveGivenCase, byKey(money, keys?.key ?? '', 'examine', { fits: true }, 2))
+    expect(refusal.code).toBe('SAME_PERSON')
+  })
+
+  test('the office is told that nobody has seen who asks, also after a correction, which cannot change the person', async () => {
+    const answers = forAllowance()
+    const { id: caseId } = await apply(allowance, answers)
+    await at.window.take(caseId, 'return', { what: '账号不对' })
+    const correct = (said: object) => ({
+      params: { caseId, entryId: randomUUID() },
+      body: { step: 'correct', answers: { ...said }, seen: 2 },
+    })
+    expect((await resident.refusal(cases.moveMyCase, correct(forAllowance()))).fields[0]?.path).toBe('body.answers.applicant')
+    expect((await resident.refusal(cases.moveMyCase, correct(answers))).fields[0]?.message).toContain('还没有改动')
+    await resident.call(cases.moveMyCase, correct({ ...answers, account: '6230000000005678' }))
+    expect((await read(at.window, caseId)).entries.map((entry) => entry.answers['unproven'])).toEqual(['SAID', undefined, 'SAID'])
+  })
+
+  test('what was granted is shown beside the same application; a department cannot join itself to a case', async () => {
+    const answers = forAllowance()
+    const first = await at.station.open(allowance, answers, village)
+    const body = { ...opening(allowance, answers), deviceAt: new Date().toISOString() }
+    const second = await at.health.person.call(cases.openCase, {
+      params: { organisationId: at.health.organisationId, caseId: randomUUID() },
+      body,
+    })
+    expect(second.id).not.toBe(first)
+    await at.window.take(first, 'accept')
+    await decide(first, at.civil, at.civilHead, { amount: 5000 })
+    expect((await read(at.window, second.id)).alike).toEqual([(await read(at.window, first)).number])
+  })
+
+  test('the same application on three channels is granted once, also by two heads at one moment, unless one says why it is another', async () => {
+    const applicant = person('李老根')
+    const ids = [
+      (await apply(allowance, forAllowance({ applicant }))).id,
+      await at.station.open(allowance, forAllowance({ applicant, delivery: 'STATION' }), village),
+      await at.colleague.open(allowance, forAllowance({ applicant, account: '6230000000009999' }), village),
+    ]
+    for (const id of ids) {
+      await at.window.take(id, 'accept')
+      await at.civil.take(id, 'examine', { fits: true })
+    }
+    const tried = await Promise.allSettled(ids.map((id) => at.civilHead.take(id, 'grant', { amount: 5000 })))
+    const [second = '', ...left] = ids.filter((_, n) => tried[n]?.status === 'rejected')
+    expect(left).toHaveLength(1)
+    expect(await at.civilHead.refused(second, 'grant', { amount: 5000 })).toContain('已经批准过')
+    await at.civilHead.take(second, 'distinguish', { difference: '满90岁，提高标准' })
+    await at.civilHead.take(second, 'grant', { amount: 10_000 })
+    const erasing = { params: { organisationId: at.chief.organisationId, caseId: second }, purpose: '本人要求删除' }
+    if ((await read(at.chief, second)).end === null) await at.station.take(second, 'handAtStation')
+    expect((await at.chief.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
+  })
+
+  test('one child is certified once, whichever parent asks; its twin is another child', async () => {
+    const examined = async (applicant: object, childName: string) => {
+      const id = await at.station.open(
+        'service.birth-certificate',
+        { applicant, childName, childBorn: today(), childSex: 'MALE', delivery: 'WINDOW' },
+        village,
+      )
+      await at.window.take(id, 'accept')
+      await at.health.take(id, 'examine', { fits: true })
+      return id
+    }
+    const mother = person('周阿妈', '19980102')
+    const [first, twin, byFather] = [
+      await examined(mother, '周大双'),
+      await examined(mother, '周小双'),
+      await examined(person('周阿爸'), '周　大双'),
+    ]
+    expect(await at.healthHead.refused(byFather, 'distinguish', { difference: '先写好' })).toContain('没有查到')
+    for (const id of [first, twin]) await at.healthHead.take(id, 'grant')
+    expect(await at.healthHead.refused(byFather, 'grant')).toContain('已经批准过')
+    const { items } = await at.station.person.call(cases.listCases, {
+      params: { organisationId: at.station.organisationId },
+      query: { q: '周大双' },
+    })
+    expect(items.map(({ id }) => id).toSorted()).toEqual([first, byFather].toSorted())
+  })
+
+  test('what cannot be is refused at its question', async () => {
+    const died = { applicant: person('李大'), deceased: person('李老爹'), diedOn: '1926-03-01', delivery: 'WINDOW' }
+    const born = { applicant: person('李大'), childName: '甲', childBorn: today(), childSex: 'MALE', delivery: 'WINDOW' }
+    for (const [key, procedure, answers] of [
+      ['diedOn', 'service.death-certificate', died],
+      ['childBorn', 'service.birth-certificate', { ...born, childBorn: '1926-03-01' }],
+      ['childName', 'service.birth-certificate', { ...born, childName: '甲'.repeat(61) }],
+      ['applicant', allowance, forAllowance({ applicant: person('未生', '20400102'), by: 'FAMILY', proxy: person('李大') })],
+    ] as const)
+      expect((await refusedAt(at.window, opening(procedure, answers)))?.path).toBe(`body.answers.${key}`)
+  })
+
+  test('counters join by what a case says now, however it was typed; whom a correction took out does not find it', async () => {
+    const applicant = person('岩温·罕')
+    const id = await at.station.open(allowance, forAllowance({ applicant, by: 'FAMILY', proxy: person('玉代办') }), village)
+    await at.window.take(id, 'return', { what: '本人来办' })
+    await at.station.take(id, 'correct', forAllowance({ applicant }))
+    const again = forAllowance({ applicant: { ...applicant, name: '岩温•罕 ' }, by: 'SELF' })
+    const params = { organisationId: at.window.organisationId }
+    const body = { ...opening(allowance, again), deviceAt: new Date().toISOString() }
+    expect((await at.window.person.call(cases.openCase, { params: { ...params, caseId: randomUUID() }, body })).id).toBe(id)
+    expect((await at.window.person.call(cases.listCases, { params, query: { q: '玉代办' } })).items).toEqual([])
+  })
+
+  test('a death certificate names who died, in whatever order the answers came', async () => {
+    const answers = { deceased: person('李老爹'), applicant: person('李大'), diedOn: today(), delivery: 'ELECTRONIC' }
+    const id = await at.station.open('service.death-certificate', answers, village)
+    await at.window.take(id, 'accept')
+    await decide(id, at.window, at.chief)
+    expect(await lastPaper(at.chief, id)).toMatch(/李大.*李老爹/s)
+    const posthumous = await at.station.open(allowance, forAllowance({ applicant: answers.deceased }), village)
+    await at.window.take(posthumous, 'accept')
+    await at.civil.take(posthumous, 'examine', { fits: true })
+    expect(await at.civilHead.refused(posthumous, 'grant', { amount: 5000 })).toContain('身后事')
+  })
+})
+
+/** A childcare subsidy that waits for the head. */
+async function forChild(child: object): Promise<string> {
+  const id = await at.station.open('service.childcare-subsidy', forAllowance(child), village)
+  await at.window.take(id, 'accept')
+  await at.health.take(id, 'examine', { fits: true })
+  return id
+}
+
+describe('a slip of the pen', () => {
+  const slip = (where: string, mended: string) => ({ slip: where, mended, reason: '与身份证核对' })
+
+  test('is mended by the office before the applicant’s eyes, and never into another person', async () => {
+    const applicant = person('李阿想')
+    const { id } = await apply(allowance, forAllowance({ applicant }))
+    await at.window.take(id, 'accept')
+    expect(await at.civil.refused(id, 'mend', slip('applicant', '王老五'))).toContain('mended')
+    expect(await at.civil.refused(id, 'mend', slip('account', '6230000000001235'))).toContain('slip')
+    await at.civil.take(id, 'mend', slip('applicant', '李阿湘'))
+    // Nor by one character after another.
+    expect(await at.civil.refused(id, 'mend', slip('applicant', '王阿湘'))).toContain('mended')
+    expect((await own(id)).entries.at(-1)?.answers).toMatchObject({ miswritten: '李阿想', applicant: { ...applicant, name: '李阿湘' } })
+    expect(JSON.stringify(await read(at.civil, id))).not.toContain(applicant.identityNumber)
+    expect(await lastPaper(at.civil, id)).toMatch(/更正告知书.*李阿想.*李阿湘.*与身份证核对/s)
+    await place.catchUp()
+    expect((await resident.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh).join()).toContain('更正笔误')
+    const found = await at.civil.person.call(cases.listCases, {
+      params: { organisationId: at.civil.organisationId },
+      query: { q: '李阿湘' },
+    })
+    expect(found.items.map((row) => row.id)).toEqual([id])
+  })
+
+  test('in what has been issued is the head’s to mend: it is issued again, and the case stays closed on its day', async () => {
+    const answers = { applicant: person('普大'), deceased: person('普老跌'), diedOn: today(), delivery: 'ELECTRONIC' }
+    const id = await at.station.open('service.death-certificate', answers, village)
+    await at.window.take(id, 'accept')
+    await decide(id, at.window, at.chief)
+    const closed = () => place.inside((ctx) => ctx.query(sql`select closed_on from cases.case where id = ${id}`))
+    const [before, day] = [await closed(), today()]
+    const params = { organisationId: at.chief.organisationId, caseId: id }
+    expect(await at.window.refused(id, 'mendIssued', slip('deceased', '普老爹'))).toContain('别的部门')
+    setClock(`${addDays(day, 1)}T00:30:00+08:00`)
+    await at.chief.take(id, 'mendIssued', slip('deceased', '普老爹')).finally(() => setClock(`${day}T10:00:00+08:00`))
+    const { certificate } = await at.chief.person.call(getCertificate, { params })
+    expect(certificate).toMatchObject({ edition: 2, changes: [{ state: 'REPLACED' }] })
+    const { body } = await at.chief.person.ask(getCasePaper, { params: { ...params, entryId: certificate?.entryId ?? '' } })
+    expect(readPdf(body as Buffer).text).toContain('逝者普老爹')
+    expect(await closed()).toEqual(before)
+  })
+
+  test('is no shuffling of a day’s digits', async () => {
+    const answers = { applicant: person('普二'), deceased: person('普阿奶'), diedOn: '2026-01-12', delivery: 'ELECTRONIC' }
+    const id = await at.station.open('service.death-certificate', answers, village)
+    expect(await at.window.refused(id, 'mend', slip('diedOn', '2012-09-26'))).toContain('mended')
+    await at.window.take(id, 'mend', slip('diedOn', '2026-01-21'))
+  })
+
+  test('changes no quantity', async () => {
+    const answers = { applicant: person('普三'), site: '后山', timber: '云南松10棵，衫木三棵', delivery: 'ELECTRONIC' }
+    const id = await at.station.open('service.felling-permit', answers, village)
+    for (const more of ['云南松1000棵，衫木三棵', '云南松10棵，衫木三十棵'])
+      expect(await at.window.refused(id, 'mend', slip('timber', more))).toContain('mended')
+    await at.window.take(id, 'mend', slip('timber', '云南松10棵，杉木三棵'))
+  })
+
+  test('does not have one child paid for twice', async () => {
+    const child = { childName: '岩小龙', childBorn: '2026-01-12' }
+    const [first, second] = [await forChild(child), await forChild(child)]
+    await at.healthHead.take(first, 'grant', { amount: 360_000 })
+    expect(await at.healthHead.refused(second, 'mend', slip('childBorn', '2026-01-13'))).toContain('slip')
+  })
+
+  test('does not make the certificate of one twin that of the other', async () => {
+    const birth = { applicant: person('刀玉', '19900102'), childBorn: today(), childSex: 'MALE', delivery: 'ELECTRONIC' }
+    const ids = []
+    for (const childName of ['刀大宝', '刀小宝'])
+      ids.push(await at.station.open('service.birth-certificate', { ...birth, childName }, village))
+    for (const id of ids) await at.window.take(id, 'accept')
+    for (const id of ids) await decide(id, at.health, at.healthHead)
+    expect(await at.healthHead.refused(ids[0] ?? '', 'mendIssued', slip('childName', '刀小宝'))).toContain('mended')
+  })
+})
+
+test('a child who died before it had a number is certified by its name and birthday, and nobody else is', async () => {
+  const infant = { infant: true, childName: '白小苗', childBorn: addDays(today(), -9), diedOn: today(), delivery: 'ELECTRONIC' }
+  const answers = { applicant: person('白阿爸', '19700102'), ...infant }
+  const refused = async (code: string, more: object) => (await refusedAt(at.station, opening(code, { ...answers, ...more })))?.path
+  expect(await refused('service.death-certificate', { childBorn: '1995-01-01' })).toBe('body.answers.childBorn')
+  expect(await refused('service.death-certificate', { diedOn: addDays(today(), -10) })).toBe('body.answers.diedOn')
+  expect(await refused('life.death', { parts: ['death-certificate', 'funeral-grant'], account })).toBe('body.answers.infant')
+  const life = await at.station.open('life.death', { ...answers, parts: ['death-certificate'] }, village)
+  await at.window.take(life, 'accept')
+  await place.catchUp()
+  await doAdded(place.house, 'services.advanceLives')
+  const id = (await read(at.window, life)).parts?.[0]?.id ?? ''
+  await decide(id, at.window, at.chief)
+  expect(await lastPaper(at.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*去世日期/s)
+  const subsidy = await forChild({ childName: infant.childName, childBorn: infant.childBorn })
+  expect(await at.healthHead.refused(subsidy, 'grant', { amount: 360_000 })).toContain('身后事')
+  expect(await refused('life.death', { parts: ['funeral-grant'], account })).toMatch(/infant|deceased/)
+})
+
+describe('one thing in life', () => {
+  const parts = ['birth-certificate', 'birth-registration', 'child-insurance']
+  const birth = () => ({
+    applicant: person('李阿香'),
+    parts,
+    childName: '李小禾',
+    childBorn: today(),
+    childSex: 'FEMALE',
+    delivery: 'ELECTRONIC',
+  })
+  async function begun(caseId: string) {
+    await place.catchUp()
+    await doAdded(place.house, 'services.advanceLives')
+    const whole = await own(caseId)
+    return { ...whole, idOf: (name: string) => whole.parts?.find(({ words }) => words.zh.startsWith(name))?.id ?? '' }
+  }
+
+  test('is one form, accepted once; each item begins when what it needs is there, and one secret opens all', async () => {
+    const { id } = await apply('life.birth', { ...birth(), parts: [...parts, 'maternity-benefit'], account })
+    await at.window.take(id, 'accept')
+    const first = await begun(id)
+    expect(first.parts?.map(({ words }) => words.zh)).toEqual(['出生医学证明', '生育医疗费和生育津贴'])
+    expect((await read(at.health, first.idOf('出生医学'))).entries[0]?.answers).not.toHaveProperty('account')
+    expect((await at.health.person.refusal(cases.getCase, { params: { organisationId: at.health.organisationId, caseId: id } })).code).toBe(
+      'NOT_FOUND',
+    )
+    await decide(first.idOf('出生医学'), at.health, at.healthHead)
+    await decide(first.idOf('生育'), at.insurance, at.insuranceHead, { amount: 300_000 })
+    await decide((await begun(id)).idOf('出生登记'), at.window, at.chief)
+    await decide((await begun(id)).idOf('新生儿医保'), at.insurance, at.insuranceHead)
+    const last = await begun(id)
+    expect(last).toMatchObject({ end: 'done', parts: { length: 4 } })
+    const followed = await place.stranger.call(cases.followCase, { params: { number: last.parts?.[0]?.number ?? '' }, secret })
+    expect(followed.end).toBe('done')
+  })
+
+  test('a second counter’s receipt for the same birth reads its parts too', async () => {
+    const answers = { ...birth(), parts: ['birth-certificate'] }
+    const id = await at.station.open('life.birth', answers, village)
+    const body = { ...opening('life.birth', answers), deviceAt: new Date().toISOString() }
+    await at.window.person.call(cases.openCase, { params: { organisationId: at.window.organisationId, caseId: randomUUID() }, body })
+    await at.window.take(id, 'accept')
+    await place.catchUp()
+    await doAdded(place.house, 'services.advanceLives')
+    const params = { number: (await read(at.window, id)).parts?.[0]?.number ?? '' }
+    expect((await place.stranger.call(cases.followCase, { params, secret })).state).toBe('ACCEPTED')
+    expect((await place.stranger.refusal(cases.followCase, { params, secret: 'K7P29QXM4V' })).code).toBe('NOT_FOUND')
+  })
+
+  test('what was mended in one item is right in those that begin after it', async () => {
+    const { id } = await apply('life.birth', { ...birth(), childName: '李小和' })
+    await at.window.take(id, 'accept')
+    const first = (await begun(id)).idOf('出生医学证明')
+    await at.health.take(first, 'mend', { slip: 'childName', mended: '李小荷', reason: '同音字' })
+    await decide(first, at.health, at.healthHead)
+    const next = (await begun(id)).parts?.find((part) => part.id !== first)
+    expect((await own(next?.id ?? '')).entries[0]?.answers).toMatchObject({ childName: '李小荷' })
+    // Item by item it does not become another name.
+    expect(await at.window.refused(next?.id ?? '', 'mend', { slip: 'childName', mended: '王小荷', reason: '随母姓' })).toContain('mended')
+  })
+
+  test('whoever stood aside in it does so in its parts', async () => {
+    const { id } = await apply('life.birth', { ...birth(), parts: ['birth-registration'] })
+    await at.chief.take(id, 'recuse')
+    await at.window.take(id, 'accept')
+    expect(await at.chief.refused((await begun(id)).idOf('出生登记'), 'examine', { fits: true })).toContain('回避')
+  })
+
+  test('what needs a result that was refused is not begun, and that is said', async () => {
+    const { id } = await apply('life.birth', birth())
+    await at.window.take(id, 'accept')
+    const certificate = (await begun(id)).idOf('出生医学')
+    await at.health.take(certificate, 'examine', { fits: false })
+    await at.healthHead.take(certificate, 'refuse', { reason: '已经签发过' })
+    expect((await begun(id)).entries.at(-1)?.answers).toEqual({ notBegun: '出生登记（上户口）、新生儿医保参保' })
+  })
+})
+
+describe('as time passes', () => {
+  let overdue = ''
+  let silent = ''
+
+  test('a special link is not counted, and the clocks show their arithmetic', async () => {
+    const { id } = await apply(allowance, forAllowance({ delivery: 'STATION' }))
+    silent = (await apply(allowance, forAllowance())).id
+    // The licence clock of the domain reference, on the server and on paper.
+    expect((await own(id)).waitsFor).toMatchObject([{ due: '2026-03-09' }])
+    expect(await lastPaper(at.window, id)).toContain('2026年3月9日')
+    await at.window.take(id, 'accept')
+    expect(await lastPaper(at.window, id)).toContain('2026年3月30日')
+    expect((await own(id)).clocks.map(({ due }) => due)).toEqual(['2026-03-16', '2026-03-30'])
+    await goTo('2026-03-03')
+    await at.civil.take(id, 'link', { link: 'SITE_VISIT', until: '2026-03-06' })
+    await goTo('2026-03-05')
+    await at.civil.take(id, 'linked', { found: '本人健在' })
+    const { clocks, waitsFor } = await own(id)
+    expect(clocks[0]?.sentence.zh).toContain('自2026年3月2日起10个工作日，2026年3月3日至2026年3月5日不计，到2026年3月18日')
+    expect(waitsFor).toMatchObject([{ due: '2026-03-18' }])
+    overdue = id
+  })
+
+  test('with papers to follow it is examined meanwhile, decided only when they have come, and withdrawn if they do not', async () => {
+    const [kept, broken] = [
+      await apply(allowance, forAllowance({ lacking: ['photo'] })),
+      await apply(allowance, forAllowance({ lacking: ['photo'] })),
+    ]
+    for (const { id } of [kept, broken]) await at.window.take(id, 'accept')
+    await at.civil.take(kept.id, 'examineAhead', { fits: true })
+    expect(await at.civilHead.refused(kept.id, 'grant', { amount: 5000 })).toContain('不能办这一步')
+    expect((await own(kept.id)).waitsFor).toMatchObject([{ yours: true, due: '2026-03-26' }])
+    await resident.call(cases.moveMyCase, { params: { caseId: kept.id, entryId: randomUUID() }, body: { step: 'supply', seen: 3 } })
+    await decide(kept.id, at.civil, at.civilHead, { amount: 5000 })
+    await goTo('2026-03-27')
+    expect([(await own(kept.id)).end, (await own(broken.id)).end]).toEqual(['done', 'withdrawn'])
+  })
+
+  test('without a word in five working days it is accepted as of the day it came', async () => {
+    expect((await own(silent)).clocks.map(({ due }) => due)).toEqual(['2026-03-16', '2026-03-30'])
+    expect(await lastPaper(at.window, silent)).toContain('2026年3月30日')
+  })
+
+  test('what is late stays late when its clock is stopped', async () => {
+    await at.civil.take(overdue, 'examine', { fits: true })
+    await at.civilHead.take(overdue, 'grant', { amount: 5000 })
+    expect((await read(at.station, overdue)).clocks.map(({ due }) => due)).toEqual(['2026-03-18', null])
+  })
+
+  test('the round says what to fetch and bring at which house, and each line goes with its step', async () => {
+    const hamlet = '532530102203'
+    const agent = await deskAt(place, '邓代办', hamlet)
+    const round = async () =>
+      (await agent.person.call(listRound, { params: { organisationId: agent.organisationId } })).items.map(
+        ({ house, name, errand, what }) => `${house} ${name} ${errand} ${what.zh}`.trim(),
+      )
+    const body = opening('home-visit', { who: '盘阿婆', house: '上寨10号', what: '办高龄津贴' }, hamlet)
+    const visit = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
+    const applicant = person('邓老爹')
+    const mandate = await agent.open('mandate', { applicant, matters: ['CIVIL_AFFAIRS'], until: today(), house: '上寨9号' }, hamlet)
+    await agent.open('mandate', { applicant: person('自己来'), matters: ['CIVIL_AFFAIRS'], until: today() }, hamlet)
+    expect(await round()).toEqual(['上寨9号 邓老爹 AGREE', '上寨10号 盘阿婆 VISIT 办高龄津贴'])
+    await agent.take(visit.id, 'visit', { note: '已填表' })
+    await agent.take(mandate, 'agree', { seen: true })
+    const answers = forAllowance({ applicant, delivery: 'STATION', mandated: true })
+    const id = await agent.open(allowance, answers, hamlet)
+    await agent.take(mandate, 'takeOriginals', { papers: '存折' })
+    expect(await round()).toEqual([])
+    await at.window.take(id, 'return', { what: '银行卡照片' })
+    expect(await round()).toEqual(['上寨9号 邓老爹 COLLECT 银行卡照片'])
+    expect(await agent.waiting()).toContain('要上门的：1户')
+    await agent.take(id, 'correct', answers)
+    await at.window.take(id, 'accept')
+    await decide(id, at.civil, at.civilHead, { amount: 5000 })
+    expect(await round()).toEqual(['上寨9号 邓老爹 DELIVER', '上寨9号 邓老爹 RETURN 存折'])
+    await agent.take(id, 'handAtStation')
+    await agent.take(mandate, 'returnOriginals', { papers: '存折' })
+    expect(await round()).toEqual([])
+
+    // Originals outlast the mandate, which lets nobody act any more.
+    await agent.take(mandate, 'takeOriginals', { papers: '户口簿' })
+    await agent.take(mandate, 'revoke')
+    expect(await round()).toEqual(['上寨9号 邓老爹 RETURN 户口簿'])
+    expect((await refusedAt(agent, opening(allowance, answers, hamlet)))?.message).toContain('已经结束')
+    await agent.take(mandate, 'returnAfter', { papers: '户口簿' })
+    expect([await round(), (await read(agent, mandate)).state]).toEqual([[], 'ENDED'])
+  })
+
+  test('one account does not fill a round', async () => {
+    const asked = {
+      'home-visit': { who: '甲', house: '下寨1号', what: '办事' },
+      mandate: { applicant: person('甲老爹'), matters: ['CIVIL_AFFAIRS'], until: today(), house: '下寨1号' },
+    }
+    for (const [procedure, answers] of Object.entries(asked)) {
+      const ask = () => ({ params: { caseId: randomUUID() }, body: opening(procedure, answers, '532530102203') })
+      for (let n = 0; n < 4; n += 1) await resident.call(cases.openMyCase, ask())
+      expect((await resident.refusal(cases.openMyCase, ask())).fields).toMatchObject([{ path: 'body.procedure' }])
+    }
+  })
+
+  test('a station acts within a mandate, its log says so, and not a day longer', async () => {
+    const applicant = person('李老根')
+    const byMandate = opening(allowance, forAllowance({ applicant, mandated: true }))
+    expect((await refusedAt(at.station, byMandate))?.message).toContain('没有委托')
+    const mandate = await at.station.open('mandate', { applicant, matters: ['CIVIL_AFFAIRS'], until: today(), house: '上寨3号' }, village)
+    await at.station.take(mandate, 'agree', { seen: true })
+    const id = await at.station.open(allowance, byMandate.answers, village)
+    expect((await read(at.station, mandate)).entries.at(-1)?.answers['did']).toMatch(/^申请：高龄津贴/)
+    const other = { applicant, childName: '甲', childBorn: today(), childSex: 'MALE', delivery: 'WINDOW', mandated: true }
+    expect((await refusedAt(at.station, opening('service.birth-certificate', other)))?.message).toContain('不在委托范围')
+    expect((await refusedAt(at.window, byMandate))?.message).toContain('没有委托')
+    await at.station.take(mandate, 'takeOriginals', { papers: '存折' })
+    // Before the night's job has ended it.
+    setClock(`${addDays(today(), 1)}T00:05:00+08:00`)
+    expect(await at.station.refused(id, 'withdraw')).toBe('body.answers.mandated')
+    await doWhole(place.house, 'cases.keepTime')
+    expect((await read(at.station, mandate)).state).toBe('RETURNING')
+  })
+
+  test('a holiday that is changed late moves both clocks, the lists and the count of what is late, and is said', async () => {
+    /** As the operator does, in the file. */
+    async function change(day: string, works: boolean) {
+      calendarChanges.push({ area: '5325', days: [day], works, zh: '调整', en: 'Changed', source: '红政办发〔2026〕9号' })
+      await doWhole(place.house, 'cases.watchCalendar')
+      await doAdded(place.house, 'cases.reckon')
+    }
+    await goTo('2026-04-07')
+    await doWhole(place.house, 'cases.watchCalendar')
+    const id = await at.station.open(allowance, forAllowance(), village)
+    await at.window.take(id, 'accept')
+    const { person: officer, organisationId } = at.civil
+    const stands = async () => {
+      await place.catchUp()
+      const rows = async (view: 'waiting' | 'all') =>
+        (await officer.call(cases.listCases, { params: { organisationId }, query: { view } })).items.filter((row) => row.id === id)
+      const { systems } = await at.window.person.call(countCases, { params: { organisationId: at.window.organisationId } })
+      return {
+        clocks: (await read(at.civil, id)).clocks.map(({ due }) => due),
+        lists: [...(await rows('waiting')), ...(await rows('all'))].map(({ due, late }) => `${due} ${late}`),
+        late: systems.find(({ code }) => code === 'services')?.figures.late ?? 0,
+      }
+    }
+    await goTo('2026-04-22')
+    const before = await stands()
+    expect(before).toMatchObject({ clocks: ['2026-04-21', '2026-05-08'], lists: ['2026-04-21 true', '2026-04-21 true'] })
+    await change('2026-04-15', false)
+    expect(await stands()).toEqual({
+      clocks: ['2026-04-22', '2026-05-09'],
+      lists: ['2026-04-22 false', '2026-04-22 false'],
+      late: before.late - 1,
+    })
+    expect((await read(at.civil, id)).clocks[0]?.sentence.zh).toContain('2026年4月15日按红政办发〔2026〕9号改为放假，到2026年4月22日')
+    await change('2026-04-18', true)
+    expect(await stands()).toEqual(before)
+    calendarChanges.splice(-2)
+  })
+})

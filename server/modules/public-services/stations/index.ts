@@ -1,0 +1,42 @@
+/** Stations 服务站: the page of a station, the queue at its counter, and what appointments, inspections and stock need beside their definitions. */
+import { consequences } from '#modules/core/cases'
+import * as contract from '#contract/public-services/stations'
+import { handle, type Module } from '#platform'
+import { ofAppointments } from './booking.ts'
+import { callOff, followClosings } from './closed.ts'
+import { ofInspections } from './inspecting.ts'
+import { callTicket, getCalls, getQueue, putQueue, putTicket } from './queue.ts'
+import { getStation } from './station.ts'
+import { shortStock } from './stock.ts'
+
+export const stations: Module = {
+  name: 'stations',
+  tables: [
+    { table: 'stations.day', placement: 'distributed', by: 'county', open: 'no persons' },
+    {
+      table: 'stations.ticket',
+      placement: 'distributed',
+      by: 'county',
+      open: 'numbers without persons, shown on a public screen',
+      values: { lane: contract.lanes, state: contract.ticketStates },
+    },
+  ],
+  handlers: () => [
+    handle(contract.getStation, async (ctx, { params }) => {
+      const { places: _places, openFrom: _openFrom, ...station } = await getStation(ctx, params.stationId)
+      return station
+    }),
+    handle(contract.getCalls, (ctx, { params }) => getCalls(ctx, params.stationId)),
+    handle(contract.getQueue, (ctx, { node }) => getQueue(ctx, node)),
+    handle(contract.putTicket, (ctx, { node, params, body }) => putTicket(ctx, node, params.ticketId, body.lane)),
+    handle(contract.callTicket, (ctx, { node, body }) => callTicket(ctx, node, body)),
+    handle(contract.putQueue, (ctx, { node, body }) => putQueue(ctx, node, body)),
+  ],
+  projections: [followClosings],
+  jobs: (services) => [callOff(services)],
+  tasks: shortStock,
+  provides() {
+    consequences.set('appointment', ofAppointments)
+    consequences.set('inspection', ofInspections)
+  },
+}

@@ -1,0 +1,26 @@
+/** Who inspects a station (procedures/stations/inspection.ts). */
+import { type Consequences, leadsPlace } from '#modules/core/cases'
+import { type Context, type RawBuilder, sql, wrong } from '#platform'
+import type { Chosen } from '#procedures'
+
+/** Is any of these stations `g` below an office, or below the area that a party committee leads? */
+async function isAbove(ctx: Context, by: string | null, which: RawBuilder<unknown>): Promise<boolean> {
+  const below = await ctx.find(sql`
+    select from (
+      select area_code from agencies.agency where id = ${by}
+      union all select o.area_code from organisations.organisation o where o.id = ${by} and (o.kind = 'LOCAL_COMMITTEE' or ${leadsPlace})) own
+    join agencies.agency g on g.area_code > own.area_code and g.area_code <= rpad(rtrim(own.area_code, '0'), 12, '9')
+    join areas.area a on a.code = g.area_code and own.area_code = any(a.above)
+    where g.kind in ('STATION', 'SERVICE_CENTRE') and ${which} limit 1`)
+  return below !== undefined
+}
+
+export const ofInspections: Partial<Consequences> = {
+  isOffered: (ctx, { id }) => isAbove(ctx, id, sql`true`),
+  /** @throws DomainError INVALID */
+  async opens(ctx, _services, { organisation }, said) {
+    if (await isAbove(ctx, organisation?.id ?? null, sql`g.id = ${(said['station'] as Chosen).entryId}`)) return {}
+    const en = 'Only stations and centres below your own area can be inspected.'
+    throw wrong('INVALID', 'body.answers.station', '只能检查本辖区下面的服务站和服务中心。', en)
+  },
+}

@@ -1,0 +1,81 @@
+/** The queue of one counter today. No ticket and no call is an event or audited: their times would tell how long a clerk took over each person. */
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { allTaken, callsOf, type Queue, type QueueDay, shown, withBrought, withCall, withTicket } from '#contract/public-services/queue'
+import type * as contract from '#contract/public-services/stations'
+import { type Context, DomainError, insert, inTurn, type Node, sql } from '#platform'
+import { dayOf, rule } from '#rules'
+
+type Station = Pick<Node, 'id' | 'county'>
+type Ticket = QueueDay['tickets'][number]
+
+const at = ({ county, id }: Station) => sql`county = ${county} and station_id = ${id}`
+
+export async function getQueue(ctx: Context, station: Station): Promise<Queue> {
+  const day = dayOf(ctx.now)
+  const [tickets, days] = await Promise.all([
+    ctx.query(sql<Ticket>`
+      select id, number, lane, state, desk, calls from stations.ticket where ${at(station)} and day = ${day} order by number`),
+    ctx.query(sql<Omit<QueueDay, 'tickets'>>`select day, taken, ahead from stations.day where ${at(station)} order by day desc limit 7`),
+  ])
+  return shown({
+    today: { day, taken: 0, ahead: 0, ...days.find((one) => one.day === day), tickets },
+    mostAhead: Number(rule('QUEUE-ORDER', { on: day, at: station.county }).params['max']),
+    days: days.map((one) => ({ day: one.day, taken: one.taken })),
+  })
+}
+
+/** Of an id that is no station's, nobody waits. */
+export async function getCalls(ctx: Context, id: string): Promise<ReturnsOf<typeof contract.getCalls>> {
+  const station = await ctx.find(sql<Station>`select id, county from agencies.agency where id = ${id}`)
+  return station === undefined ? { called: [], waiting: [], missed: [] } : callsOf(await getQueue(ctx, station))
+}
+
+/** One desk after the other, so that no number is given or called twice. */
+async function getInTurn(ctx: Context, station: Station): Promise<Queue> {
+  await inTurn(ctx, `queue ${station.id}`)
+  return getQueue(ctx, station)
+}
+
+/** Tickets of earlier days go with it. */
+async function keep(ctx: Context, station: Station, queue: Queue): Promise<Queue> {
+  const { day, taken, ahead, tickets } = queue.today
+  if (taken === 0) return queue
+  const { county, id: stationId } = station
+  await ctx.query(sql`
+    with gone as (delete from stations.ticket where ${at(station)})
+    insert into stations.day (county, station_id, day, taken, ahead) values (${county}, ${stationId}, ${day}, ${taken}, ${ahead})
+    on conflict (county, station_id, day) do update set taken = excluded.taken, ahead = excluded.ahead`)
+  const rows = tickets.map((one) => ({ county, stationId, day, ...one }))
+  if (rows.length > 0) await ctx.query(insert('stations.ticket', rows))
+  return queue
+}
+
+/** @throws DomainError WRONG_STATE when all numbers of the day are taken */
+export async function putTicket(
+  ctx: Context,
+  station: Station,
+  id: string,
+  lane: Ticket['lane'],
+): Promise<ReturnsOf<typeof contract.putTicket>> {
+  const taken = withTicket(await getInTurn(ctx, station), id, lane)
+  if (taken === undefined) throw new DomainError('WRONG_STATE', { sentence: allTaken })
+  await keep(ctx, station, taken[0])
+  return taken[1]
+}
+
+export const callTicket = async (ctx: Context, station: Station, call: BodyOf<typeof contract.callTicket>): Promise<Queue> =>
+  keep(ctx, station, withCall(await getInTurn(ctx, station), call))
+
+/** Audited when more numbers came or went than by one key at a desk, or anybody lost their place without being called. A station node sends a copy after each key, and those are not. */
+export async function putQueue(ctx: Context, station: Station, brought: QueueDay): Promise<Queue> {
+  const before = await getInTurn(ctx, station)
+  const queue = withBrought(before, brought)
+  const gone = before.today.tickets.filter(({ id, state }) => {
+    const now = queue.today.tickets.find((one) => one.id === id)
+    return now === undefined || (state === 'WAITING' && now.state === 'MISSED')
+  })
+  const come = queue.today.taken - before.today.taken
+  if (Math.max(come, gone.length) > 1 || gone.some(({ state }) => state !== 'CALLED'))
+    ctx.audit({ operation: 'stations.putQueue', county: station.county, subjectId: station.id, rows: come + gone.length })
+  return keep(ctx, station, queue)
+}

@@ -1,0 +1,256 @@
+/** Given a village station and the centre of its township: what it says of itself, who books, who is called, who inspects, and what runs short. */
+import { randomUUID } from 'node:crypto'
+import fc from 'fast-check'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { agencyId } from '#modules/directory/agencies'
+import { getCase, getMyCase, listCases, listOpenable, moveMyCase, openCase, openMyCase } from '#contract/core/cases'
+import type { BodyIn } from '#contract/operation'
+import { inOrder, type QueueDay, type Waiting } from '#contract/public-services/queue'
+import { putEntry } from '#contract/directory/registers'
+import { listChoices } from '#contract/core/publicCases'
+import * as contract from '#contract/public-services/stations'
+import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { setClock, sql } from '#platform'
+import { addDays } from '#rules'
+import { chosen, type Desk, deskAt, fillOffices, lastPaper, paperOf } from '../../../test/offices.ts'
+
+const [village, township] = ['532530102201', '532530102000']
+const stationId = agencyId(village)
+/** A Friday; 清明 is from 4 to 6 April. */
+const today = '2026-03-13'
+const opens = { days: ['1', '5', '7'], closedFrom: '2026-03-20', closedUntil: '2026-03-22' }
+let place: OpenTestHouse
+let clerk: Desk
+let head: Desk
+let centre: Desk
+let resident: Person
+let station: Awaited<ReturnType<typeof chosen>>
+
+beforeAll(async () => {
+  setClock(`${today}T10:00:00+08:00`)
+  place = await openTestHouse()
+  await fillOffices(place)
+  clerk = await deskAt(place, '盘小梅', village)
+  head = await deskAt(place, '李国强', village, undefined, 'AGENCY_HEAD')
+  centre = await deskAt(place, '罗小琴', township)
+  resident = await place.signIn('GROUP_LEADER', '丙村党支部', { name: '李阿香' })
+  station = await chosen(place, stationId)
+  const answers = { name: station.name, hours: '街天照常', way: '过桥左手边', wheelchair: 'HELP', offers: ['HOME'], places: 2, ...opens }
+  const params = { organisationId: stationId, register: 'stations', entryId: stationId }
+  await head.person.call(putEntry, { params, body: { answers, version: 0 } })
+})
+afterAll(() => place.close())
+
+test('everybody reads the way, the access and the posts of a station, and no name', async () => {
+  const read = await place.stranger.call(contract.getStation, { params: { stationId } })
+  expect(read).toMatchObject({
+    hours: '街天照常',
+    way: '过桥左手边',
+    wheelchair: { zh: '有台阶，工作人员会帮忙' },
+    offers: [{ zh: '上门办理' }],
+    books: true,
+  })
+  expect(read.posts).toEqual([
+    { role: 'AGENCY_HEAD', count: 1 },
+    { role: 'CASE_OFFICER', count: 1 },
+  ])
+  expect(JSON.stringify(read)).not.toMatch(/盘小梅|李国强/)
+  expect(await place.stranger.refusal(contract.getStation, { params: { stationId: randomUUID() } })).toMatchObject({ status: 404 })
+})
+
+const booking = (more: object) => ({
+  params: { caseId: randomUUID() },
+  body: { procedure: 'appointment', version: 1, answers: { station, who: '李阿香', first: false, day: today, half: 'MORNING', ...more } },
+})
+
+test('stations are offered from where somebody last applied, each with what it belongs to', async () => {
+  const asker = await place.signIn('MEMBER', '丙村党支部', { name: '白阿妹' })
+  const applicant = { name: '白阿妹', identityNumber: '530000190001010010', phone: '' }
+  const body = { procedure: 'service.residence-proof', version: 1, areaCode: village, answers: { applicant, purpose: '入学' } }
+  await asker.call(openMyCase, { params: { caseId: randomUUID() }, body })
+  const { items } = await asker.call(listChoices, { params: { code: 'appointment', field: 'station' }, query: {} })
+  expect(items.slice(0, 2).map(({ entryId }) => entryId)).toEqual([stationId, centre.organisationId])
+  expect(items[0]?.organisationName).toBe(items[1]?.name)
+})
+
+test('a morning that is over is not booked', async () => {
+  setClock(`${today}T12:30:00+08:00`)
+  const { fields } = await resident.refusal(openMyCase, booking({}))
+  setClock(`${today}T10:00:00+08:00`)
+  expect(fields[0]?.message).toContain('已经过去')
+})
+
+test('a half day has its places, also on a Sunday, and beyond them room for the old and the disabled', async () => {
+  const day = addDays(today, 7 - new Date(today).getUTCDay())
+  const four = Array.from({ length: 4 }, () => booking({ day }))
+  const people = await Promise.all(four.map(() => place.signIn('MEMBER', '甲村党支部')))
+  const answered = await Promise.all(four.map(async (one, n) => people[n]?.ask(openMyCase, one)))
+  const [winner = resident] = people.filter((_, n) => answered[n]?.status === 200)
+  const booked = four.filter((_, n) => answered[n]?.status === 200).map(({ params }) => params)
+  expect(booked).toHaveLength(2)
+  expect((await resident.refusal(openMyCase, booking({ day }))).fields).toMatchObject([{ path: 'body.answers.half' }])
+  const { caseId = '' } = booked[0] ?? {}
+  expect(await winner.call(getMyCase, { params: { caseId } })).toMatchObject({ state: 'MORNING', agreed: true })
+  expect(await paperOf(place, winner, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
+  await winner.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', seen: 99, answers: {} } })
+  await winner.call(openMyCase, booking({ day }))
+  await resident.call(openMyCase, booking({ day, first: true }))
+})
+
+const refusedOn = async (who: Person, more: object) => (await who.refusal(openMyCase, booking(more))).fields[0]?.message
+
+test('one account has one place a day at a station, and four in all', async () => {
+  const [eager, day] = [await place.signIn('MEMBER', '甲村党支部'), '2026-03-16']
+  await eager.call(openMyCase, booking({ day }))
+  for (const more of [{}, { first: true }, { half: 'AFTERNOON' }]) expect(await refusedOn(eager, { day, ...more })).toContain('已经约过')
+  for (const date of [23, 27, 29]) await eager.call(openMyCase, booking({ day: `2026-03-${date}` }))
+  expect(await refusedOn(eager, { day: '2026-03-30' })).toContain('同时最多')
+})
+
+test('nobody books a day on which it is closed, and whoever tries is told the next on which it is open', async () => {
+  const [usual, old] = [await chosen(place, centre.organisationId), { first: true }]
+  expect(await refusedOn(resident, { day: '2026-03-17', ...old }), 'a Tuesday, and then its own closing').toContain('3月23日')
+  expect(await refusedOn(resident, { day: '2026-04-05' }), 'a Sunday that is a holiday').toContain('4月10日')
+  expect(await refusedOn(resident, { day: '2026-04-04', station: usual }), 'working days, where it has not said').toContain('4月7日')
+})
+
+test('nobody books where nobody works, or months ahead', async () => {
+  const empty = await chosen(place, agencyId('532530102202'))
+  expect((await resident.refusal(openMyCase, booking({ station: empty }))).fields).toMatchObject([{ path: 'body.answers.station' }])
+  expect((await resident.refusal(openMyCase, booking({ day: addDays(today, 40) }))).fields).toMatchObject([{ path: 'body.answers.day' }])
+})
+
+test('the station books the centre for somebody without a phone, and the centre finds them today', async () => {
+  const { answers } = booking({ station: await chosen(place, centre.organisationId), who: '盘阿婆', first: true }).body
+  const caseId = await clerk.open('appointment', answers)
+  const query = { view: 'waiting', procedure: 'appointment' } as const
+  const { items } = await centre.person.call(listCases, { params: { organisationId: centre.organisationId }, query })
+  expect(items).toMatchObject([{ id: caseId, due: today, said: { who: '盘阿婆', first: true } }])
+  await centre.take(caseId, 'came')
+  expect(await centre.waiting()).toEqual([])
+})
+
+const params = { organisationId: stationId }
+const take = (lane: Waiting['lane'], ticketId = randomUUID()) =>
+  clerk.person.call(contract.putTicket, { params: { ...params, ticketId }, body: { lane } })
+const call = (act: BodyIn<typeof contract.callTicket>['act'], number: number | null, desk = 1) =>
+  clerk.person.call(contract.callTicket, { params, body: { act, desk, number } })
+const shown = () => place.stranger.call(contract.getCalls, { params: { stationId } })
+
+test('the queue: who goes first, twice at most; a call sent twice skips nobody; what stays is a count', async () => {
+  const yesterday = addDays(today, -1)
+  await place.inside((ctx) =>
+    ctx.query(
+      sql`insert into stations.ticket (county, station_id, day, number, id, lane) values ('532530', ${stationId}, ${yesterday}, 1, ${randomUUID()}, 'FIRST')`,
+    ),
+  )
+  const id = randomUUID()
+  expect([await take('USUAL', id), await take('USUAL', id)]).toEqual([
+    { number: 1, ahead: 0 },
+    { number: 1, ahead: 0 },
+  ])
+  await take('BOOKED')
+  expect(await take('FIRST')).toEqual({ number: 3, ahead: 0 })
+  expect((await Promise.all([take('FIRST'), take('FIRST')])).map(({ number }) => number).toSorted((a, b) => a - b)).toEqual([4, 5])
+  expect(await shown()).toEqual({ called: [], waiting: [3, 4, 1, 5, 2], missed: [] })
+
+  await Promise.all([call('NEXT', null), call('NEXT', null)])
+  expect((await call('NEXT', null, 2)).waiting[0]).toEqual({ number: 1, lane: 'USUAL', due: true })
+  await call('AGAIN', 3)
+  expect((await shown()).called).toEqual([
+    { number: 3, desk: 1, calls: 2 },
+    { number: 4, desk: 2, calls: 1 },
+  ])
+  await call('NEXT', 4, 2)
+  expect(await call('SKIP', 3)).toMatchObject({ called: [{ number: 5 }, { number: 1 }], missed: [3] })
+  expect(await call('BACK', 3)).toMatchObject({ waiting: [{ number: 3 }, { number: 2 }], missed: [] })
+  for (const number of [5, 3, 2]) await call('NEXT', number)
+  expect(await call('NEXT', 1, 2)).toMatchObject({ called: [], waiting: [], days: [{ day: today, taken: 5 }] })
+  const left = await place.inside((ctx) =>
+    ctx.query(sql`select 'ticket' from stations.ticket union all select operation from platform.audit where operation like 'stations.%'`),
+  )
+  expect(left).toEqual([])
+})
+
+test('no copy that is handed back spoils the day; one that does more than a key at a desk is audited', async () => {
+  const put = async (taken: number, tickets: QueueDay['tickets'] = []) =>
+    (await clerk.person.call(contract.putQueue, { params, body: { day: today, taken, ahead: 0, tickets } })).today.taken
+  const ticket = (number: number) => ({ id: randomUUID(), number, lane: 'USUAL', state: 'WAITING', desk: null, calls: 0 }) as const
+  await put(6, [{ ...ticket(6), state: 'CALLED', desk: 1, calls: 1_000_000 }])
+  expect((await call('AGAIN', 6)).called).toMatchObject([{ number: 6 }])
+  const crowd = Array.from({ length: 999 }, (_, n) => ticket(n + 1))
+  expect([await put(contract.mostTaken), await put(999, crowd), await put(999)]).toEqual([6, 6, 999])
+  expect(await take('USUAL')).toEqual({ number: 1000, ahead: 0 })
+  const audited = await place.inside((ctx) => ctx.query(sql`select operation from platform.audit where operation like 'stations.%'`))
+  expect(audited).toHaveLength(1)
+})
+
+test('whoever waits is called within a bound, whoever comes after them', () => {
+  const lane = fc.constantFrom(...contract.lanes)
+  fc.assert(
+    fc.property(fc.array(lane, { maxLength: 6 }), fc.infiniteStream(fc.array(lane, { minLength: 1, maxLength: 2 })), (before, later) => {
+      let waiting: Waiting[] = [...before, 'USUAL' as const].map((each, n) => ({ lane: each, number: n + 1 }))
+      const mine = waiting.length
+      let [ahead, taken] = [0, mine]
+      for (let calls = 0; calls < mine * 3; calls += 1) {
+        for (const each of later.next().value as Waiting['lane'][]) waiting.push({ lane: each, number: (taken += 1) })
+        const [next, ...rest] = inOrder(waiting, ahead, 2)
+        if (next?.number === mine) return true
+        ;[waiting, ahead] = [rest, next?.ahead ?? 0]
+      }
+      return false
+    }),
+  )
+})
+
+test('the township inspects, the station puts it right in its time, the township confirms; nobody inspects sideways or upwards', async () => {
+  const answers = { station, seenOn: today, amiss: true, findings: '坡道被杂物堵住' }
+  const caseId = await centre.open('inspection', answers)
+  expect(await clerk.waiting()).toContain('站点检查：待整改')
+  const top = await place.signIn('ORG_DEPARTMENT', '省委')
+  const { number: q } = await centre.person.call(getCase, { params: { organisationId: centre.organisationId, caseId } })
+  expect((await top.call(listCases, { params: { organisationId: place.node('省委').id }, query: { q } })).items).toEqual([])
+  await clerk.take(caseId, 'fix', { done: '已清走' })
+  expect(await centre.waiting()).toEqual(['站点检查：待确认'])
+  await centre.take(caseId, 'confirm')
+  expect(await lastPaper(centre, caseId)).toMatch(/站点检查记录.*坡道被杂物堵住.*已清走/s)
+  await centre.open('inspection', { station, seenOn: today, amiss: false })
+  expect(await clerk.waiting()).not.toContain('站点检查：待整改')
+  const others = [clerk, await deskAt(place, '邻镇', '532530101000')]
+  for (const { person, organisationId } of others) {
+    const body = { procedure: 'inspection', version: 1, answers }
+    const { fields } = await person.refusal(openCase, { params: { organisationId, caseId: randomUUID() }, body })
+    expect(fields).toMatchObject([{ path: 'body.answers.station' }])
+  }
+})
+
+test('what is not put right goes to the level above the inspector, which ends it', async () => {
+  const government = await deskAt(place, '段县长', '532530000000')
+  const caseId = await centre.open('inspection', { station, seenOn: today, amiss: true, findings: '常年不开门' })
+  expect(await centre.refused(caseId, 'reportSilence', { left: '没有动静' }), 'the station has its time').toContain('最早')
+  await clerk.take(caseId, 'fix', { done: '没有人手' })
+  await centre.take(caseId, 'report', { left: '还是不开门' })
+  expect(await government.waiting()).toEqual(['站点检查：没有改好，待上级处理'])
+  await government.take(caseId, 'settle', { measure: '由镇中心派人轮值' })
+  expect(await lastPaper(government, caseId)).toMatch(/站点检查记录.*还是不开门.*由镇中心派人轮值/s)
+})
+
+test('a post is offered what it may open, and nothing at which it would be refused whatever it answers', async () => {
+  const [branch, committee] = [await place.signIn('BRANCH_SECRETARY', '甲村党支部'), await place.signIn('ORG_DEPARTMENT', '甲县委')]
+  const offered = async (who: Person, organisationId: string) => (await who.call(listOpenable, { params: { organisationId } })).codes
+  const [atBranch, atStation] = [await offered(branch, place.node('甲村党支部').id), await offered(clerk.person, stationId)]
+  for (const codes of [atBranch, atStation]) expect(codes.filter((code) => ['inspection', 'info-request'].includes(code))).toEqual([])
+  expect([atBranch, atStation]).toEqual([expect.arrayContaining(['promise']), expect.arrayContaining(['handover'])])
+  expect(await offered(centre.person, centre.organisationId)).toEqual(expect.arrayContaining(['inspection', 'info-request']))
+  expect(await offered(committee, place.node('甲县委').id), 'a county leads no community').not.toContain('whistle')
+})
+
+test('what runs short stands on 今天 until there is enough again', async () => {
+  const entry = { ...params, register: 'stock', entryId: randomUUID() }
+  const paper = { name: 'A4纸', least: 10, unit: '包' }
+  await clerk.person.call(putEntry, { params: entry, body: { answers: { ...paper, amount: 9 } } })
+  expect(await head.waiting()).toContain('物资该补了')
+  expect(await centre.waiting()).toEqual([])
+  await clerk.person.call(putEntry, { params: entry, body: { answers: { ...paper, amount: 10 }, version: 0 } })
+  expect(await head.waiting()).not.toContain('物资该补了')
+})

@@ -1,0 +1,72 @@
+/** What crosses: an application goes inside once it has passed the form check, and whether it was chosen comes back. Papers stay outside. */
+import { z } from 'zod'
+import { type Consequences, moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { Day } from '#contract/schemas'
+import { isPaired, send, type Stream } from '#modules/core/exchange'
+import { type Context, type Services, sql } from '#platform'
+import { dueHere, isChosen, isPerson, stateOf } from '#procedures'
+import { tracks } from '#procedures/definitions'
+
+const CaseNumber = z.string().regex(/^\d{17}$/)
+const Said = z.string().max(2000)
+
+/** No identity number and no telephone: nobody inside needs them. */
+const Application = z.strictObject({
+  number: CaseNumber,
+  track: z.string().refine((code) => Object.hasOwn(tracks, code)),
+  dueOn: Day.nullable(),
+  name: Said,
+  unit: Said,
+  line: Said,
+  signers: Said,
+  work: Said,
+  recommendation: Said,
+})
+export type Application = z.output<typeof Application>
+
+/** All of the stream but what is done with it inside, which the intranet adds. Null: it was given up, called back, or erased. */
+export const applications: Omit<Stream<Application>, 'receive'> = {
+  name: 'talent-application',
+  words: { zh: '待评审的人才申报', en: 'Applications of talents, to be judged' },
+  from: 'extranet',
+  schema: Application,
+  line: ({ number, name, track }) => `${number} ${name} ${tracks[track]?.words.zh ?? ''}`,
+}
+
+/** As the extranet knows it: it never receives one. */
+export const leaving: Stream<Application> = { ...applications, receive: () => Promise.reject(new Error('only the intranet takes this')) }
+
+export const results: Stream<{ number: string; chosen: boolean }> = {
+  name: 'talent-result',
+  words: { zh: '人才评审结果', en: 'Results of the review of talents' },
+  from: 'intranet',
+  schema: z.strictObject({ number: CaseNumber, chosen: z.boolean() }),
+  line: ({ number, chosen }) => `${number} ${chosen ? '评审通过' : '评审未通过'}`,
+  /** Of an application that was given up meanwhile, nothing follows. */
+  async receive(ctx, services, id, result) {
+    if (result === null) return
+    const whole = await readWhole(ctx, services, sql`k.id = ${id} and k.number = ${result.number} and k.procedure = 'talent'`, true)
+    await moveByItself(ctx, services, whole, result.chosen ? 'chosenInside' : 'notChosenInside')
+  },
+}
+
+function applicationIn({ number, defined, life }: Whole): Application {
+  const { person, employer } = life.answers
+  const { programme = '', line = '', signers = '', work = '', recommendation = '' } = life.answers as Partial<Record<string, string>>
+  const [name, unit] = [isPerson(person) ? person.name : '', isChosen(employer) ? employer.name : '']
+  return { number, track: programme, dueOn: dueHere(defined, life)?.day ?? null, name, unit, line, signers, work, recommendation }
+}
+
+/** After a step of an application. Where no intranet is paired, the province notes the result by hand. */
+export async function cross(ctx: Context, services: Services, whole: Whole): Promise<void> {
+  const [before, last] = [whole.rows.at(-2), whole.rows.at(-1)]
+  if (last?.step === 'goInside') return send(ctx, services, leaving, whole.id, applicationIn(whole))
+  if (before?.state === 'INSIDE' && last?.side !== 'machine') return send(ctx, services, leaving, whole.id, null)
+  if (stateOf(whole.life) === 'JUDGED' && (await isPaired(ctx))) await moveByItself(ctx, services, whole, 'goInside')
+}
+
+/** What is erased here goes inside too, with the next package. */
+export const forget: Consequences['erased'] = async (ctx, { county, id }, { secrets }) => {
+  if (await ctx.find(sql`select from cases.entry where county = ${county} and case_id = ${id} and step = 'goInside'`))
+    await send(ctx, { zone: leaving.from, secrets }, leaving, id, null)
+}

@@ -1,4 +1,0 @@
-import { ratingLevels } from '#contract/ratings'
-import type { Placement } from '#platform'
-
-export const tables: Placement[] = [{ table: 'ratings.rating', placement: 'distributed', by: 'county', values: { level: ratingLevels } }]

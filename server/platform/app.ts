@@ -1,0 +1,263 @@
+/** Opens the house: pools, services, modules, routes, projections, jobs — and closes it again. */
+import { createHash, timingSafeEqual } from 'node:crypto'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { FastifyInstance } from 'fastify'
+import type { DestinationStream, Logger } from 'pino'
+import type { Operation } from '#contract/operation'
+import { Video, type VideoSettings } from '#video'
+import { AuditWatch } from './audit/status.ts'
+import { transact } from './db/transact.ts'
+import { openPool, type Pool, sql } from './db/database.ts'
+import { Files } from './files/files.ts'
+import { type FindNodes, RememberedHierarchy } from './db/hierarchy.ts'
+import { buildHttp } from './http/http.ts'
+import { Identity } from './auth/identity.ts'
+import { openIntercom } from './db/pubsub.ts'
+import { type Job, runJobs } from './events/jobs.ts'
+import { tasksOfAll } from './operations/tasks.ts'
+import { openLog } from './runtime/log.ts'
+import { Metrics } from './load/metrics.ts'
+import type { MigrationFolder } from './db/migrate.ts'
+import type { Module, Services } from './module.ts'
+import { type DigestCursor, type DigestGateway, sendDigests } from './notifications/notify.ts'
+import { Channels } from './notifications/channels.ts'
+import { Origin } from './runtime/origin.ts'
+import { Outgoing } from './notifications/smsOutbox.ts'
+import { performer } from './operations/perform.ts'
+import { lag, type Projection, runProjections } from './events/projections.ts'
+import { Proofs } from './auth/credentials.ts'
+import { rekeying } from './events/keyRotation.ts'
+import { RightOfWay } from './load/lowPriority.ts'
+import type { Secrets } from './runtime/secrets.ts'
+import { Sessions } from './auth/sessions.ts'
+import type { SmsGateway } from './notifications/sms.ts'
+import { platformTables } from './db/tables.ts'
+import type { Witness } from './audit/witnessClient.ts'
+import { runWitnessing } from './audit/witnessWorker.ts'
+
+/** What a gateway needs that keeps its settings and its log in the database. The pool stands outside row-level security. */
+export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'origin' | 'log' | 'smsUrl'>
+
+/** The contact address given to push services while PUBLIC_URL is not set. */
+const placeholderAddress = 'https://yigongli.invalid'
+
+export interface HouseOptions {
+  url: string
+  dataDir: string
+  /** A folder in the machine's memory, for what must never lie on a disk. */
+  memoryDir: string
+  secrets: Secrets
+  /** The file the keys were read from; read anew when it changes. */
+  keyFile?: string
+  modules: readonly Module[]
+  operations: readonly Operation[]
+  /** Finds nodes; given by the module that keeps the hierarchy. */
+  findNodes: FindNodes
+  sms: SmsGateway | ((parts: GatewayParts) => SmsGateway)
+  /** The operator's own gateway (`SMS_URL`). */
+  smsUrl?: string | undefined
+  /** Default: Web Push and `sms`, as each person has chosen. */
+  digests?: DigestGateway | undefined
+  /** Secures the audit; absent: it is not secured, and the auditor is told so. */
+  witness?: Witness | undefined
+  demo: boolean
+  /** Default: the extranet. */
+  zone?: Services['zone']
+  publicUrl?: string | undefined
+  exchangeFolders?: Services['exchangeFolders']
+  /** Addresses of proxies in front. */
+  proxies?: readonly string[]
+  /** Scheme, host and port of each server that webhooks may go to. */
+  webhookOrigins?: readonly string[]
+  /** Who asks for the metrics says this word; without one they are closed. */
+  metricsToken?: string | undefined
+  /** Default: the built-in engine on any free port. */
+  video?: VideoSettings
+  logLevel?: string
+  /** Where the log goes; default: standard output. */
+  logTo?: DestinationStream
+  checkAnswers?: boolean
+  /** Connections of the web side. */
+  poolSize?: number
+  /** Connections for what anybody may ask. */
+  strangersPoolSize?: number
+}
+
+export interface House {
+  app: FastifyInstance
+  pool: Pool
+  /** Stands outside row-level security; for projections, jobs and seeds. */
+  jobsPool: Pool
+  services: Services
+  projections: readonly Projection[]
+  jobs: readonly Job[]
+  log: Logger
+  /** Starts projections and jobs in this process. @param onTime false: jobs run only when they are added */
+  startWorker(onTime?: boolean): Promise<void>
+  close(): Promise<void>
+}
+
+/** Each module has its migrations beside it. */
+export const migrationFolders = (modules: readonly Module[]): MigrationFolder[] =>
+  modules
+    .filter(({ tables }) => tables.length > 0)
+    .map(({ name, tables }) => ({ name, folder: fileURLToPath(new URL(`../modules/${name}/migrations`, import.meta.url)), tables }))
+
+/** Builds everything on a migrated database; nothing listens and nothing runs in the background yet. */
+export async function openHouse(options: HouseOptions): Promise<House> {
+  const { modules } = options
+  for (const module of modules) module.provides?.()
+  const log = openLog(options.logLevel ?? 'info', options.logTo)
+  const pool = openPool(options.url, 'app', options.poolSize ?? 16)
+  const strangersPool = openPool(options.url, 'app', options.strangersPoolSize ?? 6)
+  const jobsPool = openPool(options.url, 'jobs', 10, 300_000)
+  const hierarchy = new RememberedHierarchy(options.findNodes)
+  const identity = new Identity(options.secrets, hierarchy)
+  const sessions = new Sessions(pool, identity)
+  const metrics = new Metrics(pool)
+  const { perform, performTogether } = performer(hierarchy, () => handled, options.checkAnswers ?? false)
+  const origin = (): string => new Origin(app, options.publicUrl).toString()
+  const { secrets, smsUrl } = options
+  const sms = typeof options.sms === 'function' ? options.sms({ pool: jobsPool, secrets, metrics, origin, log, smsUrl }) : options.sms
+  const outgoing = new Outgoing(jobsPool, secrets, sms)
+  const unfollow = options.keyFile === undefined ? () => {} : options.secrets.follow(options.keyFile, log)
+  const { witness } = options
+  const audit = witness === undefined ? undefined : new AuditWatch(jobsPool, witness, options.secrets, log)
+  const intercom = openIntercom(options.url, 'video')
+  const sign = (text: string) => options.secrets.passing('video', text)
+  const video = new Video({ folder: join(options.dataDir, 'video'), sign, log, settings: options.video, intercom })
+  const services: Services = {
+    zone: options.zone ?? 'extranet',
+    operations: options.operations,
+    identity,
+    audit,
+    perform,
+    performTogether,
+    secrets: options.secrets,
+    files: new Files(join(options.dataDir, 'files')),
+    video,
+    metrics,
+    hierarchy,
+    outgoing,
+    smsUrl,
+    digests: options.digests ?? new Channels(secrets, sms, options.publicUrl ?? placeholderAddress),
+    proofs: new Proofs(options.secrets, options.demo),
+    log,
+    tasks: (ctx) =>
+      tasksOfAll(
+        ctx,
+        modules.flatMap((m) => m.tasks ?? []),
+        options,
+      ),
+    demo: options.demo,
+    origin,
+    webhookOrigins: options.webhookOrigins ?? [],
+    memoryDir: options.memoryDir,
+    exchangeFolders: options.exchangeFolders ?? {},
+    dataDir: options.dataDir,
+    pool,
+    forget: (accountId) => {
+      sessions.forget(accountId)
+      if (accountId === undefined) hierarchy.forget()
+    },
+  }
+  const handled = modules.flatMap((m) => m.handlers?.(services) ?? [])
+  const rightOfWay = new RightOfWay()
+  const app = buildHttp(
+    {
+      pool,
+      strangersPool,
+      sessions,
+      hierarchy,
+      secrets: options.secrets,
+      log,
+      metrics,
+      rightOfWay,
+      publicUrl: options.publicUrl,
+      proxies: options.proxies ?? [],
+      checkAnswers: options.checkAnswers ?? false,
+    },
+    options.operations,
+    handled,
+  )
+  const projections = modules.flatMap((m) => m.projections ?? [])
+  const jobs = [...ownJobs(options, services), outgoing.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
+  health(app, pool, metrics, projections, options.metricsToken)
+  const ours = new Origin(app, options.publicUrl)
+  app.addHook('onListen', async () => video.serve(app.server, (from, host) => ours.includes(from, host)))
+  const running: { stop(): Promise<void> }[] = []
+  const beside = await Promise.all(modules.flatMap((m) => m.whileOpen?.(services) ?? []))
+  app.addHook('onListen', async () => void beside.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))
+  return {
+    app,
+    pool,
+    jobsPool,
+    services,
+    projections,
+    jobs,
+    log,
+    async startWorker(onTime = true) {
+      running.push(runProjections(jobsPool, projections, log, metrics, rightOfWay))
+      running.push(await runJobs(options.url, jobsPool, onTime ? jobs : jobs.map(({ cron: _cron, ...job }) => job), log))
+      // Stopped last: it hands over what the others have still written.
+      if (witness !== undefined) running.push(runWitnessing(jobsPool, witness, log, metrics))
+    },
+    async close() {
+      unfollow()
+      // First: modules still hear who has left.
+      await video.stop()
+      for (const stop of beside) stop()
+      await app.close()
+      for (const part of running) await part.stop()
+      await Promise.all([pool.end(), strangersPool.end(), jobsPool.end(), intercom.close()])
+    },
+  }
+}
+
+function ownJobs({ secrets, modules }: HouseOptions, { audit, files, digests }: Services): Job[] {
+  const digestCursor: DigestCursor = {}
+  return [
+    rekeying(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
+    // 03:20 in Asia/Shanghai. It takes minutes, so the job only begins it.
+    { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify() },
+    // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.
+    {
+      name: 'platform.sendDigests',
+      cron: '5 0,4,10 * * *',
+      steps: async (within) => ((await sendDigests(within, digests, digestCursor)) > 0 ? 'again' : undefined),
+    },
+    { name: 'platform.sweepFiles', cron: '40 19 * * *', slow: true, steps: async (within) => void (await files.sweep(within)) },
+    {
+      name: 'platform.forgetOld',
+      cron: '30 19 * * *',
+      async work(ctx) {
+        await ctx.query(sql`delete from platform.attempt where window_start < platform.now() - interval '1 day'`)
+        await ctx.query(sql`delete from platform.one_time_code where expires_at < platform.now() - interval '1 day'`)
+      },
+    },
+  ]
+}
+
+/**
+ * `/health`: the process answers · `/ready`: the database answers · `/metrics`: numbers for the operator, for whoever bears the token: how busy a
+ * place is can be read from them. How far behind the projections are is among them.
+ */
+function health(app: FastifyInstance, pool: Pool, metrics: Metrics, projections: readonly Projection[], token: string | undefined): void {
+  app.get('/health', () => ({ alive: true }))
+  app.get('/ready', async (_request, reply) => {
+    try {
+      await transact(pool, (ctx) => ctx.query(sql`select 1`), { reads: true })
+      return { ready: true }
+    } catch {
+      return reply.status(503).send({ ready: false })
+    }
+  })
+  app.get('/metrics', async (request, reply) => {
+    const { authorization = '' } = request.headers
+    const digest = (text: string) => createHash('sha256').update(text).digest()
+    if (token === undefined || !timingSafeEqual(digest(authorization), digest(`Bearer ${token}`))) return reply.callNotFound()
+    for (const { name } of projections) metrics.lag(name, await lag(pool, name))
+    return reply.type(metrics.registry.contentType).send(await metrics.registry.metrics())
+  })
+}

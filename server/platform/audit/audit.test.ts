@@ -1,0 +1,397 @@
+/**
+ * The audit stays as it was written, or every row that did not is named: against somebody who owns the database and has the platform's keys.
+ *
+ * Seen to fail: against links and checkpoints kept in the database itself, the attack below was run first. Of 40 rows the newest 3 were cut off together
+ * with their links: "37 checked, findings: []". Then one was changed, four removed, one put in, links and checkpoints emptied, and the job ran twice
+ * more: "39 checked, findings: []".
+ */
+import { randomBytes, randomUUID } from 'node:crypto'
+import { mkdtempSync } from 'node:fs'
+import { appendFile, cp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import pg from 'pg'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { house, othersEnded, type TestHouse } from '#test-app'
+import {
+  type AuditReport,
+  handOver,
+  openPool,
+  type Pool,
+  readKeys,
+  readSecrets,
+  Secrets,
+  verifyAudit,
+  Witness,
+  WitnessProblem,
+} from '#platform'
+import { openWitness, type RunningWitness } from '#witness'
+import { clockedClient } from '../../test/clockedClient.ts'
+
+let place: TestHouse
+let pool: Pool
+let owner: pg.Client
+let folder: string
+let running: RunningWitness
+let witness: Witness
+const keyFolder = mkdtempSync(join(tmpdir(), 'yigongli-keys-'))
+const secrets = readSecrets(undefined, keyFolder)
+const folders: string[] = []
+
+beforeAll(async () => {
+  place = await house()
+  pool = openPool(place.url, 'jobs', 4)
+  owner = clockedClient(place.url)
+  await owner.connect()
+})
+
+beforeEach(async () => {
+  await owner.query('truncate platform.audit, platform.witness_end')
+  folder = mkdtempSync(join(tmpdir(), 'yigongli-witness-'))
+  folders.push(folder)
+  running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+  witness = new Witness(() => running, secrets)
+  return () => running.close()
+})
+
+afterAll(async () => {
+  await owner.end()
+  await pool.end()
+  await place.close()
+  for (const each of folders) await rm(each, { recursive: true, force: true })
+})
+
+/** Acts written just now, each in a transaction of its own as the platform writes them. @returns their ids in their order */
+async function act(count: number): Promise<string[]> {
+  const ids = Array.from({ length: count }, () => randomUUID())
+  for (const id of ids) {
+    await owner.query(
+      `insert into platform.audit (county, id, operation, account_id, actor_name, purpose, subject_id, row_count)
+       values ('530000', $1, 'members.getMember', gen_random_uuid(), '张三', '核对', gen_random_uuid(), 1)`,
+      [id],
+    )
+  }
+  return ids
+}
+
+/** What the platform's worker does all the time. */
+async function work(): Promise<number> {
+  await othersEnded(place.url)
+  return handOver(pool, witness)
+}
+
+const verify = (): Promise<AuditReport> => verifyAudit(pool, witness)
+/** Each row that is named, and as what. */
+const named = ({ findings }: AuditReport) => Object.fromEntries(findings.flatMap(({ what, rows }) => rows.map(({ id }) => [id, what])))
+const all = (ids: readonly string[], what: string) => Object.fromEntries(ids.map((id) => [id, what]))
+
+async function remove(ids: readonly string[]): Promise<void> {
+  await owner.query('delete from platform.audit where id = any($1)', [ids])
+}
+
+/** Puts a row beside another one, as if it had been written with it. */
+async function putBeside(id: string): Promise<string> {
+  const forged = randomUUID()
+  await owner.query(
+    `insert into platform.audit (county, id, at, operation, actor_name, row_count, transaction)
+     select county, $2, at, operation, '王五', 1, transaction from platform.audit where id = $1`,
+    [id, forged],
+  )
+  return forged
+}
+
+test('whoever owns the database and has the keys of the platform changes, removes, puts in and cuts off, and each row is named', async () => {
+  const ids: string[] = []
+  for (let i = 0; i < 4; i += 1) {
+    ids.push(...(await act(10)))
+    await work()
+  }
+  expect(await verify()).toMatchObject({ checked: 40, findings: [], waiting: 0 })
+
+  await owner.query(`update platform.audit set actor_name = '李四' where id = $1`, [ids[5]])
+  await remove(ids.slice(12, 16))
+  const forged = await putBeside(ids[20] ?? '')
+  await remove(ids.slice(-3))
+  await owner.query(`create table platform.other (like platform.witness_end including all); drop table platform.witness_end;
+    alter table platform.other rename to witness_end; grant select, insert on platform.witness_end to public`)
+  // The platform goes on as if nothing had happened.
+  for (let i = 0; i < 3; i += 1) {
+    await act(5)
+    await work()
+  }
+
+  const report = await verify()
+  expect(named(report)).toEqual({
+    [ids[5] ?? '']: 'ROW_CHANGED',
+    ...all(ids.slice(12, 16), 'ROW_REMOVED'),
+    [forged]: 'ROW_INSERTED',
+    ...all(ids.slice(-3), 'ROW_CUT_OFF'),
+  })
+  expect(report.findings.map(({ what, count }) => [what, count])).toEqual([
+    ['ROW_CHANGED', 1],
+    ['ROW_REMOVED', 4],
+    ['ROW_CUT_OFF', 3],
+    ['ROW_INSERTED', 1],
+  ])
+})
+
+describe('a row', () => {
+  test.each([
+    ['operation', `'members.listMembers'`],
+    ['actor_name', `'李四'`],
+    ['purpose', 'null'],
+    ['account_id', 'gen_random_uuid()'],
+    ['subject_id', 'gen_random_uuid()'],
+    ['row_count', '0'],
+    ['post_role', `'AUDITOR'`],
+    ['county', `'530001'`],
+    ['at', `at + interval '1 microsecond'`],
+  ])('whose %s was changed is named', async (column, value) => {
+    const ids = await act(9)
+    await work()
+    await owner.query(`update platform.audit set ${column} = ${value} where id = $1`, [ids[4]])
+    expect(named(await verify())).toEqual({ [ids[4] ?? '']: 'ROW_CHANGED' })
+  })
+
+  // Was: a cast gave the table's row another text, and whatever was changed verified as it had been.
+  test('whose text was given another meaning is named all the same, and exchanged columns too', async () => {
+    const [id = ''] = await act(1)
+    await work()
+    await owner.query(`create function public.said(platform.audit) returns text language sql as $$ select 'as it was' $$;
+      create cast (platform.audit as text) with function public.said(platform.audit)`)
+    await owner.query(`update platform.audit set actor_name = '别人' where id = $1`, [id])
+    expect(named(await verify())).toEqual({ [id]: 'ROW_CHANGED' })
+    await owner.query('drop cast (platform.audit as text); drop function public.said(platform.audit)')
+    await owner.query('alter table platform.audit rename purpose to post_was; alter table platform.audit rename post_role to purpose')
+    const { findings } = await verify().finally(() =>
+      owner.query('alter table platform.audit rename purpose to post_role; alter table platform.audit rename post_was to purpose'),
+    )
+    expect(findings).toContainEqual(expect.objectContaining({ what: 'TABLE_CHANGED', strange: ['column post_was', 'column purpose'] }))
+  })
+
+  test('of old that says the same after a column was added is sound, and what the new column says is witnessed too', async () => {
+    await act(3)
+    await work()
+    await owner.query('alter table platform.audit add column more text')
+    const [id = ''] = await act(1)
+    await owner.query(`update platform.audit set more = 'said' where id = $1`, [id])
+    await work()
+    expect(named(await verify())).toEqual({})
+    await owner.query(`update platform.audit set more = 'denied' where id = $1`, [id])
+    expect(named(await verify())).toEqual({ [id]: 'ROW_CHANGED' })
+    await owner.query('alter table platform.audit drop column more')
+  })
+
+  test('that was removed and put back is named where it came back changed', async () => {
+    const ids = await act(6)
+    await work()
+    await owner.query(`create temp table kept as select * from platform.audit where id = any($1)`, [ids.slice(-2)])
+    await remove(ids.slice(-2))
+    await act(1)
+    await work()
+    await owner.query(`update kept set actor_name = '李四' where id = $1; `.replace('$1', `'${ids[5]}'`))
+    await owner.query('insert into platform.audit select * from kept; drop table kept')
+    expect(named(await verify())).toEqual({ [ids[5] ?? '']: 'ROW_CHANGED' })
+  })
+
+  test('that says it was written long before it came is named', async () => {
+    await act(3)
+    await work()
+    const id = randomUUID()
+    await owner.query(
+      `insert into platform.audit (county, id, at, operation, actor_name, row_count) values ('530000', $1, platform.now() - interval '2 hours', 'x.y', '张三', 1)`,
+      [id],
+    )
+    await act(3)
+    await work()
+    expect(named(await verify())).toEqual({ [id]: 'ROW_INSERTED' })
+  })
+
+  test('of a transaction that there never was is named', async () => {
+    await act(3)
+    await work()
+    const id = randomUUID()
+    await owner.query(
+      `insert into platform.audit (county, id, operation, actor_name, row_count, transaction) values ('530000', $1, 'x.y', '张三', 1, '999999999999')`,
+      [id],
+    )
+    await act(3)
+    await work()
+    expect(named(await verify())).toEqual({ [id]: 'ROW_INSERTED' })
+  })
+
+  test('put in where the newest had been cut off is named too', async () => {
+    const ids = await act(6)
+    await work()
+    const forged = await putBeside(ids[4] ?? '')
+    await remove(ids.slice(4))
+    await act(2)
+    await work()
+    expect(named(await verify())).toEqual({ ...all(ids.slice(4), 'ROW_CUT_OFF'), [forged]: 'ROW_INSERTED' })
+  })
+})
+
+describe('what is as it should be holds', () => {
+  test('while a transaction is still open, and when it has ended', async () => {
+    const insert = `insert into platform.audit (county, id, operation, actor_name, row_count) values ('530000', gen_random_uuid(), 'x.y', '系统', 1)`
+    await othersEnded(place.url)
+    const slow = clockedClient(place.url)
+    await slow.connect()
+    // A transaction left open by a failure would stall the projections of every other test file.
+    onTestFinished(() => slow.end())
+    await slow.query(`begin; ${insert}`)
+    await owner.query(insert)
+    expect(await handOver(pool, witness)).toBe(0)
+    expect(await verify()).toMatchObject({ checked: 0, findings: [], waiting: 1 })
+    await slow.query('commit')
+    await slow.end()
+    expect(await work()).toBe(2)
+    expect(await verify()).toMatchObject({ checked: 2, findings: [], waiting: 0 })
+  })
+
+  test('when several workers hand over at once, and when an answer never arrived', async () => {
+    const lost = new Witness(() => running, secrets)
+    lost.append = async (...given) => {
+      await Witness.prototype.append.apply(lost, given)
+      throw new WitnessProblem('AWAY', 'the answer was lost')
+    }
+    await act(20)
+    await othersEnded(place.url)
+    await expect(handOver(pool, lost)).rejects.toThrow('the answer was lost')
+    for (let round = 0; round < 5; round += 1) {
+      await act(10)
+      await othersEnded(place.url)
+      const workers = await Promise.allSettled([handOver(pool, witness), handOver(pool, witness), handOver(pool, witness)])
+      for (const worker of workers) if (worker.status === 'rejected') expect(worker.reason).toMatchObject({ code: 'OTHER_END' })
+    }
+    await work()
+    expect(await verify()).toMatchObject({ checked: 70, findings: [] })
+  })
+
+  test('after the witness was away, and after it was killed in the middle of writing', async () => {
+    await act(5)
+    await work()
+    await running.close()
+    await expect(work()).rejects.toMatchObject({ code: 'AWAY' })
+    await expect(verify()).rejects.toMatchObject({ code: 'AWAY' })
+    await act(5)
+    await appendFile(join(folder, 'journal'), Buffer.alloc(64 * 3 + 17, 7))
+    running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+    expect(await work()).toBe(5)
+    expect(await verify()).toMatchObject({ checked: 10, findings: [] })
+  })
+
+  test('with a new witness, which takes everything from the beginning', async () => {
+    await act(5)
+    await work()
+    await keepEnd()
+    await running.close()
+    await rm(folder, { recursive: true })
+    running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+    expect(await work()).toBe(5)
+    // What the one before had seen is not in its journal, until whoever keeps it says that this is meant to be.
+    expect(await verify()).toMatchObject({ checked: 5, findings: [{ what: 'JOURNAL_REPLACED', from: 6, to: 6 }] })
+    await appendFile(join(folder, 'explained.jsonl'), `${JSON.stringify({ from: 6, to: 6, why: '换了见证方' })}\n`)
+    expect(await verify()).toMatchObject({ checked: 5, findings: [] })
+  })
+})
+
+/** As the platform does now and then. */
+async function keepEnd(): Promise<void> {
+  const { number, hash, at, signature } = await witness.end()
+  await owner.query(`insert into platform.witness_end values ($1, $2, decode($3, 'hex'), $4, decode($5, 'base64'))`, [
+    running.publicKey,
+    number,
+    hash,
+    at,
+    signature,
+  ])
+}
+
+test('an older state that was restored is told, and holds once whoever keeps the witness has explained it', async () => {
+  const ids = await act(10)
+  await work()
+  // What a restored backup looks like: the newest rows are gone, and what is written then has numbers of transactions that were there before.
+  const { rows } = await owner.query<{ transaction: string }>('select transaction::text from platform.audit where id = $1', [ids[8]])
+  await remove(ids.slice(7))
+  const [since = ''] = await act(1)
+  await owner.query('update platform.audit set transaction = $2 where id = $1', [since, rows[0]?.transaction])
+  await act(3)
+  await work()
+  const report = await verify()
+  expect(named(report)).toEqual({ ...all(ids.slice(7), 'ROW_CUT_OFF'), [since]: 'ROW_INSERTED' })
+  const [cut, late] = report.findings
+  await appendFile(join(folder, 'explained.jsonl'), `${JSON.stringify({ from: cut?.from, to: late?.to, why: '恢复备份' })}\n`)
+  expect(await verify()).toMatchObject({ findings: [], explained: 4 })
+  await owner.query(`update platform.audit set actor_name = '李四' where id = $1`, [since])
+  expect(named(await verify())).toEqual({ [since]: 'ROW_CHANGED' })
+})
+
+describe('a witness', () => {
+  test('whose journal was shortened is told of, by the ends it had signed', async () => {
+    await act(5)
+    await work()
+    await cp(join(folder, 'journal'), join(folder, 'journal.before'))
+    await act(5)
+    await work()
+    await keepEnd()
+    const { number, hash } = await witness.end()
+    await running.close()
+    await cp(join(folder, 'journal.before'), join(folder, 'journal'))
+    running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+    expect((await verify()).findings).toMatchObject([{ what: 'JOURNAL_REPLACED', from: number }])
+    // Handed over anew, the rows are there again, but not the journal that was signed.
+    await work()
+    expect((await verify()).findings).toMatchObject([{ what: 'JOURNAL_REPLACED', from: number }])
+    await owner.query('truncate platform.witness_end')
+    expect((await verify()).findings).toEqual([])
+    // From paper.
+    expect((await verifyAudit(pool, witness, { known: [{ number, hash }] })).findings).toMatchObject([{ what: 'JOURNAL_REPLACED' }])
+  })
+
+  test('that is not the one that was named is not believed', async () => {
+    const other = await openWitness({ folder: mkdtempSync(join(tmpdir(), 'yigongli-witness-')), host: '127.0.0.1', port: 0 })
+    const mistaken = new Witness(() => ({ url: other.url, publicKey: running.publicKey }), secrets)
+    await expect(verifyAudit(pool, mistaken)).rejects.toMatchObject({ code: 'NOT_KNOWN' })
+    await other.close()
+  })
+
+  test('takes nothing from a platform it does not know', async () => {
+    await act(5)
+    await work()
+    const stranger = new Witness(() => running, readSecrets(undefined, mkdtempSync(join(tmpdir(), 'yigongli-keys-'))))
+    await act(1)
+    await othersEnded(place.url)
+    await expect(handOver(pool, stranger)).rejects.toMatchObject({ code: 'REFUSED' })
+    expect(await work()).toBe(1)
+  })
+
+  test('goes on listening to a platform whose key was changed, and whose old one is gone later', async () => {
+    await act(1)
+    await work()
+    const keys = readKeys(undefined, keyFolder)
+    const second = { 2: randomBytes(32).toString('base64') }
+    for (const sign of [{ ...keys.sign, ...second }, second]) {
+      await act(1)
+      await othersEnded(place.url)
+      expect(await handOver(pool, new Witness(() => running, new Secrets({ ...keys, sign })))).toBe(1)
+    }
+  })
+})
+
+test('neither the web nor the jobs may change what is written down', async () => {
+  for (const wall of ['app', 'jobs'] as const) {
+    const client = new pg.Client({ connectionString: place.url, options: `-c role=yigongli_${wall}` })
+    await client.connect()
+    for (const [table, column] of [
+      ['event', 'county'],
+      ['audit', 'county'],
+      ['witness_end', 'number'],
+    ]) {
+      await expect(client.query(`delete from platform.${table}`)).rejects.toMatchObject({ code: '42501' })
+      await expect(client.query(`update platform.${table} set ${column} = ${column}`)).rejects.toMatchObject({ code: '42501' })
+      await expect(client.query(`truncate platform.${table}`)).rejects.toMatchObject({ code: '42501' })
+    }
+    await client.end()
+  }
+})

@@ -1,0 +1,189 @@
+/** The audit and the journal of the witness side by side, both in the order of commits. */
+import { encodeRows, Entry, entryBytes, isSealed, type Row } from '#witness'
+import { beginning, comesAfterPlace, type Place, rowToVerify } from './audit.ts'
+import type { Findings } from './findings.ts'
+import { transact } from '../db/transact.ts'
+import { type Pool, type RawBuilder, sql } from '../db/database.ts'
+
+/** A row is written right before its commit and handed over soon after; one that says it is older by so much was not written by the platform. */
+const lateMilliseconds = 600_000
+/** So long a journal may be empty beside an audit that is not. */
+const emptyMilliseconds = 30_000
+const pageRows = 8192
+
+export const read = <T>(pool: Pool, query: RawBuilder<T>): Promise<T[]> => transact(pool, (ctx) => ctx.query(query), { reads: true })
+
+/** The audit page by page, as entries like those of the journal. */
+class Stored {
+  readonly #pool: Pool
+  #page: Buffer = Buffer.alloc(0)
+  #index = 0
+  #last: Place | undefined = beginning
+  /** The row that comes next; undefined at the end. */
+  next: Entry | undefined
+
+  constructor(pool: Pool) {
+    this.#pool = pool
+  }
+
+  /** Goes on to the next row. @returns something to wait for only where a page ends */
+  advance(): Promise<void> | undefined {
+    this.next = this.#index * entryBytes < this.#page.length ? new Entry(this.#page, this.#index) : undefined
+    this.#index += 1
+    return this.next === undefined && this.#last !== undefined ? this.#turn(this.#last) : undefined
+  }
+
+  async #turn(last: Place): Promise<void> {
+    const rows = await read(
+      this.#pool,
+      sql<Row>`select ${rowToVerify} from platform.audit a where ${comesAfterPlace(last)} order by a.transaction, a.id limit ${pageRows}`,
+    )
+    this.#page = encodeRows(rows)
+    this.#last = rows.length === 0 ? undefined : new Entry(this.#page, rows.length - 1)
+    this.#index = 0
+    await this.advance()
+  }
+}
+
+/** An entry and its number in the journal. */
+interface Numbered {
+  entry: Entry
+  number: number
+}
+
+export class Comparison {
+  readonly #pool: Pool
+  readonly #findings: Findings
+  readonly #stored: Stored
+  /** Rows that the journal does not have where they stand. It may have them further on, when an older state of the database had been restored. */
+  readonly #unknown = new Map<string, Entry>()
+  /** Rows that came ahead of their order, are as they were, and have not come in it yet. */
+  readonly #ahead = new Set<string>()
+  /** The furthest place so far, and that of the last row. */
+  #furthest: Buffer = Buffer.alloc(0)
+  #last: Buffer = Buffer.alloc(0)
+  /** Rows that say they are older had all been handed over before. */
+  #completeUntil = 0
+  /** Number of the last row that is still there. */
+  #standing = 0
+  /** Rows that were compared. */
+  checked = 0
+
+  constructor(pool: Pool, findings: Findings) {
+    this.#pool = pool
+    this.#findings = findings
+    this.#stored = new Stored(pool)
+  }
+
+  async begin(): Promise<void> {
+    await this.#stored.advance()
+  }
+
+  /**
+   * Compares what was handed over together.
+   * @param previous the mark before, empty at the beginning
+   * @param first number of the first row
+   */
+  async portion(previous: Buffer, rows: Buffer, mark: Entry, first: number): Promise<void> {
+    const count = rows.length / entryBytes
+    if (!isSealed(previous, rows, mark)) this.#findings.add('JOURNAL_CHANGED', first + count)
+    if (mark.mark.isAhead) return this.#compareAhead(rows, first)
+    const late: Numbered[] = []
+    for (let i = 0; i < count; i += 1) {
+      const entry = new Entry(rows, i)
+      const isLate = entry.place.compare(this.#furthest) <= 0
+      if (isLate) late.push({ entry, number: first + i })
+      else await this.#compare(entry, first + i)
+      this.#last = entry.place
+    }
+    if (late.length > 0) await this.#compareLate(late)
+    this.checked += count
+    const { goesOnAfter, completeUntil, receivedAt } = mark.mark
+    // The platform went on there because what followed was gone.
+    this.#findings.cutOff(goesOnAfter, first)
+    // Whoever has the platform's keys may say anything; what lies ahead would make all that follows look late.
+    this.#completeUntil = Math.max(this.#completeUntil, Math.min(completeUntil, receivedAt + lateMilliseconds))
+  }
+
+  /** Looks at what comes after the journal, and at what is left over. @returns rows that were written just now and not handed over yet */
+  async finish(): Promise<number> {
+    this.#findings.cutOff(this.#standing, Number.POSITIVE_INFINITY)
+    const recent = Date.now() - (this.checked === 0 ? emptyMilliseconds : lateMilliseconds)
+    let waiting = 0
+    for (const row of this.#unknown.values()) {
+      if (row.place.compare(this.#last) > 0 && row.at > recent) waiting += 1
+      else this.#findings.add('ROW_INSERTED', null, row)
+    }
+    // No transaction has a number that was not given out yet.
+    const [now] = await read(this.#pool, sql<{ next: string }>`select pg_snapshot_xmax(pg_current_snapshot())::text as next`)
+    for (let row = this.#stored.next; row !== undefined; row = this.#stored.next) {
+      if (this.#ahead.has(row.id)) this.checked += 1
+      else if (BigInt(row.transaction) >= BigInt(now?.next ?? 0)) this.#findings.add('ROW_INSERTED', null, row)
+      else if (row.at < recent) this.#findings.add('NOT_WITNESSED', null, row)
+      else waiting += 1
+      await this.#stored.advance()
+    }
+    return waiting
+  }
+
+  async #compare(entry: Entry, number: number): Promise<void> {
+    this.#furthest = entry.place
+    const stored = this.#stored
+    for (let row = stored.next; row !== undefined; row = stored.next) {
+      const order = row.place.compare(entry.place)
+      if (order > 0) break
+      // A copy, so that its whole page need not be kept.
+      if (order < 0) this.#unknown.set(row.id, new Entry(Buffer.from(row.bytes), 0))
+      else this.#judge(row, entry, number)
+      const reading = stored.advance()
+      if (reading !== undefined) await reading
+      if (order === 0) return
+    }
+    this.#findings.add('ROW_REMOVED', number, entry)
+  }
+
+  #judge(row: Entry, entry: Entry, number: number): void {
+    this.#standing = number
+    if (this.#ahead.size > 0) this.#ahead.delete(row.id)
+    if (!row.bytes.equals(entry.bytes)) this.#findings.add('ROW_CHANGED', number, entry)
+    else if (entry.at < this.#completeUntil - lateMilliseconds) this.#findings.add('ROW_INSERTED', number, entry)
+    else this.#findings.sound = number
+  }
+
+  /** Rows that were handed over after others of a later place: written after an older state was restored, or put in where rows had been cut off. */
+  async #compareLate(late: readonly Numbered[]): Promise<void> {
+    const there = await this.#find(late)
+    for (const { entry, number } of late) {
+      this.#unknown.delete(entry.id)
+      const row = there.get(entry.id)
+      if (row !== undefined) this.#standing = number
+      if (row === undefined) this.#findings.add('ROW_REMOVED', number, entry)
+      else this.#findings.add(row.bytes.equals(entry.bytes) ? 'ROW_INSERTED' : 'ROW_CHANGED', number, entry)
+    }
+  }
+
+  /** Rows that were handed over while a transaction before them was still open. What was done to them until their turn came shows only here. */
+  async #compareAhead(rows: Buffer, first: number): Promise<void> {
+    const entries = Array.from({ length: rows.length / entryBytes }, (_, i) => ({ entry: new Entry(rows, i), number: first + i }))
+    const there = await this.#find(entries)
+    for (const { entry, number } of entries) {
+      const row = there.get(entry.id)
+      if (row !== undefined) this.#standing = number
+      if (row?.bytes.equals(entry.bytes) === true) this.#ahead.add(entry.id)
+      else this.#findings.add(row === undefined ? 'ROW_REMOVED' : 'ROW_CHANGED', number, entry)
+    }
+  }
+
+  /** The rows of these entries that are still where they stood, by id. */
+  async #find(entries: readonly Numbered[]): Promise<Map<string, Entry>> {
+    const rows = await read(
+      this.#pool,
+      sql<Row>`
+        select ${rowToVerify}
+        from unnest(${entries.map(({ entry }) => entry.transaction)}::xid8[], ${entries.map(({ entry }) => entry.id)}::uuid[]) as e(transaction, id)
+        join platform.audit a on a.transaction = e.transaction and a.id = e.id`,
+    )
+    const stored = encodeRows(rows)
+    return new Map(rows.map((_row, i) => [new Entry(stored, i).id, new Entry(stored, i)]))
+  }
+}

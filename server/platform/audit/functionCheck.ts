@@ -1,0 +1,52 @@
+/**
+ * Code that runs inside the database. Whoever owns it can make a function or a trigger that deletes audit rows in the transaction that wrote them:
+ * the witness never learns of them. So every function must be word for word in the migrations of the platform or of its queue.
+ */
+import { readdir, readFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { Context } from '../db/context.ts'
+import { sql } from '../db/database.ts'
+
+const folders = [
+  fileURLToPath(new URL('../..', import.meta.url)),
+  join(dirname(createRequire(import.meta.url).resolve('graphile-worker')), '../sql'),
+]
+
+/** The bodies of functions as the migrations write them, by name; where one was made anew, the last. */
+async function readMigrated(): Promise<ReadonlyMap<string, string>> {
+  const bodies = new Map<string, string>()
+  for (const folder of folders) {
+    const files = (await readdir(folder, { recursive: true })).filter((file) => file.endsWith('.sql')).sort()
+    for (const file of files) {
+      const text = (await readFile(join(folder, file), 'utf8')).replaceAll(':GRAPHILE_WORKER_SCHEMA', '"graphile_worker"')
+      for (const [, name = '', , body = ''] of text.matchAll(/^create (?:or replace )?function ([\w."]+)\s*\(.*?\bas (\$\w*\$)(.*?)\2/gims))
+        bodies.set(name.replaceAll('"', ''), body)
+    }
+  }
+  return bodies
+}
+
+/** PostgreSQL's own functions that may change something and are not written in C. */
+const ownVolatile = ['pg_sleep_for', 'pg_sleep_until', 'pg_relation_size']
+
+let migrated: Promise<ReadonlyMap<string, string>> | undefined
+
+/** Functions, triggers, event triggers and rules that no migration made, in PostgreSQL's words. Functions in C that came with an extension are left out. */
+export async function strangeCode(ctx: Context): Promise<string[]> {
+  migrated ??= readMigrated()
+  const bodies = await migrated
+  // PostgreSQL's own have numbers below 16384. One of them that was made anew keeps its number, but only those in `ownVolatile` write anything in SQL.
+  const functions = await ctx.query(sql<{ what: string; name: string; body: string }>`
+    select 'function ' || p.oid::regprocedure as what, p.pronamespace::regnamespace || '.' || p.proname as name, p.prosrc as body
+    from pg_proc p join pg_language l on l.oid = p.prolang
+    where (p.oid >= 16384 or l.lanname not in ('internal', 'c') and p.provolatile = 'v' and p.proname <> all (${ownVolatile}))
+      and not (l.lanname = 'c' and exists (
+      select from pg_depend d where d.classid = 'pg_proc'::regclass and d.objid = p.oid and d.deptype = 'e'))`)
+  const others = await ctx.query(sql<{ what: string }>`
+    select 'trigger ' || tgname || ' on ' || tgrelid::regclass as what from pg_trigger where not tgisinternal
+    union all select 'rule ' || rulename || ' on ' || ev_class::regclass from pg_rewrite where oid >= 16384 and rulename <> '_RETURN'
+    union all select 'event trigger ' || evtname from pg_event_trigger`)
+  return [...functions.filter(({ name, body }) => bodies.get(name) !== body), ...others].map(({ what }) => what)
+}

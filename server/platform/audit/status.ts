@@ -1,0 +1,75 @@
+/**
+ * What the auditor sees of the witness, and verifying beside everything else. What is found is kept by the witness, where the owner of the database
+ * cannot tidy it up.
+ */
+import type { Logger } from 'pino'
+import type { Pool } from '../db/database.ts'
+import type { Secrets } from '../runtime/secrets.ts'
+import { type AuditReport, verifyAudit } from './verify.ts'
+import { bareKey, type JournalEnd, type Witness } from './witnessClient.ts'
+
+/** Findings that are kept, and rows named for each; `npm run audit:verify` names more. */
+const mostKept = 100
+
+/** The end of the journal with both signatures, to be kept on paper. */
+interface SignedEnd extends JournalEnd {
+  witnessKey: string
+  platformKey: string
+  platformSignature: string
+}
+
+export class AuditWatch {
+  readonly #pool: Pool
+  readonly #witness: Witness
+  readonly #secrets: Secrets
+  readonly #log: Logger
+  #verifying: { done: number; of: number } | undefined
+
+  constructor(pool: Pool, witness: Witness, secrets: Secrets, log: Logger) {
+    this.#pool = pool
+    this.#witness = witness
+    this.#secrets = secrets
+    this.#log = log
+  }
+
+  /** How far verifying has come in this process; undefined when none is under way. */
+  get verifying(): { done: number; of: number } | undefined {
+    return this.#verifying
+  }
+
+  /** Where the journal ends, and what verifying found, the newest first. @throws WitnessProblem */
+  async look(): Promise<{ end: SignedEnd; reports: AuditReport[] }> {
+    const [end, { reports }] = await Promise.all([this.#witness.end(), this.#witness.reports()])
+    return { end: this.#signed(end), reports: reports as AuditReport[] }
+  }
+
+  /** Begins to verify, unless it is under way. */
+  verify(): void {
+    if (this.#verifying !== undefined) return
+    this.#verifying = { done: 0, of: 0 }
+    void this.#verify()
+      .catch((error: unknown) => this.#log.error({ error }, 'the audit could not be verified'))
+      .finally(() => {
+        this.#verifying = undefined
+      })
+  }
+
+  #signed(end: JournalEnd): SignedEnd {
+    const { number, hash, at } = end
+    const { signature, publicKey } = this.#secrets.sign(Buffer.from(JSON.stringify({ number, hash, at })))
+    const platformSignature = signature.toString('base64')
+    return { ...end, witnessKey: this.#witness.publicKey ?? '', platformKey: bareKey(publicKey), platformSignature }
+  }
+
+  async #verify(): Promise<void> {
+    const report = await verifyAudit(this.#pool, this.#witness, {
+      restsAsLong: 1,
+      progress: (done, of) => {
+        this.#verifying = { done, of }
+      },
+    })
+    const findings = report.findings.slice(0, mostKept).map((finding) => ({ ...finding, rows: finding.rows.slice(0, mostKept) }))
+    if (findings.length > 0) this.#log.error({ findings }, 'the audit is not as it was witnessed')
+    await this.#witness.report({ ...report, findings })
+  }
+}

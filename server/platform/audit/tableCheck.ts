@@ -1,0 +1,36 @@
+/**
+ * The table of the audit as the migrations made it. Whoever owns the database can leave each row as it was and still deceive: with a policy that hides rows
+ * from the auditor's page and not from verifying, or with code that lets some never be written (functionCheck.ts).
+ */
+import type { Context } from '../db/context.ts'
+import { sql } from '../db/database.ts'
+import { strangeCode } from './functionCheck.ts'
+
+/** Columns that are given something by themselves, and what. */
+const defaults = { at: 'platform.moment()', transaction: 'pg_current_xact_id()' }
+
+/** In their order: exchanged names would make every row say something else, whose bytes are as they were. */
+const columns =
+  'county id at operation account_id actor_name post_id post_role purpose subject_id row_count transaction post_node_id'.split(' ')
+
+/** What does not belong to the table, and code in the database that no migration made, in PostgreSQL's words: `policy x`, `function y()`. Empty when all is well. */
+export async function strangeInDatabase(ctx: Context): Promise<string[]> {
+  const rows = await ctx.query(sql<{ what: string }>`
+    with audit as (select * from pg_class where oid = 'platform.audit'::regclass),
+    given as (
+      select a.attname::text as name, pg_get_expr(d.adbin, d.adrelid) as value
+      from pg_attrdef d join pg_attribute a on a.attrelid = d.adrelid and a.attnum = d.adnum where d.adrelid = 'platform.audit'::regclass),
+    expected as (select * from unnest(${Object.keys(defaults)}::text[], ${Object.values(defaults)}::text[]) as e(name, value))
+    select 'no ordinary table' as what from audit where relkind <> 'r' or relispartition
+    union all select 'row-level security' from audit where relrowsecurity
+    union all select 'policy ' || polname from pg_policy join audit on polrelid = audit.oid
+    union all select 'inheritance ' || inhparent::regclass || ' > ' || inhrelid::regclass from pg_inherits join audit on audit.oid in (inhparent, inhrelid)
+    union all select 'default of ' || name from given full join expected using (name) where given.value is distinct from expected.value
+    union all select 'column ' || attname from pg_attribute join audit on attrelid = audit.oid
+      where attnum between 1 and ${columns.length} and attname <> (${columns}::text[])[attnum]
+    union all select 'search_path of ' || coalesce(rolname, current_database()) from pg_db_role_setting left join pg_roles r on r.oid = setrole
+      where array_to_string(setconfig, ' ') like '%search_path=%' and setdatabase in (0, (select oid from pg_database where datname = current_database()))
+        and (setrole = 0 or pg_has_role(r.oid, 'yigongli_app', 'member') or pg_has_role(r.oid, 'yigongli_jobs', 'member'))
+    order by what`)
+  return [...rows.map(({ what }) => what), ...(await strangeCode(ctx))]
+}

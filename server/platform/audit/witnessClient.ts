@@ -1,0 +1,133 @@
+/** The witness as the platform speaks to it: a program of its own, best on a machine of its own, that keeps the journal of the audit (witness/serve.ts). */
+import { entryBytes, isSigned, toSign } from '#witness'
+import type { Explained } from './findings.ts'
+import { outsideTransactions } from '../db/transact.ts'
+import type { Secrets } from '../runtime/secrets.ts'
+
+/** Where the witness answers and by which key it is known. */
+export interface WitnessPlace {
+  url: string
+  publicKey: string
+}
+
+/** Where the journal ends, signed by the witness over its JSON. */
+export interface JournalEnd {
+  /** Of the last entry. */
+  number: number
+  /** Stands for everything up to there; hexadecimal. */
+  hash: string
+  at: string
+  signature: string
+}
+
+/** Why the witness could not be asked, or did not take what it was given. */
+export class WitnessProblem extends Error {
+  readonly code: 'AWAY' | 'NOT_KNOWN' | 'OTHER_END' | 'REFUSED'
+  constructor(code: WitnessProblem['code'], message: string, cause?: unknown) {
+    super(message, { cause })
+    this.code = code
+  }
+}
+
+const patienceMilliseconds = 10_000
+
+export class Witness {
+  readonly #place: () => WitnessPlace | undefined
+  readonly #secrets: Secrets | undefined
+
+  /**
+   * @param place undefined while it is being started
+   * @param secrets needed to hand something over; whoever only verifies has none
+   */
+  constructor(place: () => WitnessPlace | undefined, secrets?: Secrets) {
+    this.#place = place
+    this.#secrets = secrets
+  }
+
+  get publicKey(): string | undefined {
+    return this.#place()?.publicKey
+  }
+
+  async end(): Promise<JournalEnd> {
+    return endOf(await this.#json('GET', '/end'))
+  }
+
+  /** Entries after this number, 64 bytes each; not all of them at once. */
+  async entries(after: number): Promise<Buffer> {
+    const { body } = await this.#ask('GET', `/entries?after=${after}`)
+    return body.subarray(0, body.length - (body.length % entryBytes))
+  }
+
+  /**
+   * Puts encoded rows at the end of the journal.
+   * @param after where it ends
+   * @param goesOnAfter the last entry whose row is still here
+   * @param completeUntil rows written before this moment have been handed over, milliseconds since 1970
+   * @param isAhead these rows come once more, in the order of commits
+   * @throws WitnessProblem OTHER_END when it ends elsewhere
+   */
+  async append(rows: Buffer, at: { after: number; goesOnAfter: number; completeUntil: number }, isAhead = false): Promise<JournalEnd> {
+    const query = `after=${at.after}&goesOnAfter=${at.goesOnAfter}&completeUntil=${Math.trunc(at.completeUntil)}`
+    return endOf(await this.#json('POST', `/${isAhead ? 'ahead' : 'entries'}?${query}`, rows))
+  }
+
+  /** What verifying found so far, the newest first, and what whoever keeps the witness explained. */
+  async reports(): Promise<{ explained: Explained[]; reports: unknown[] }> {
+    return JSON.parse((await this.#json('GET', '/reports')).text) as { explained: Explained[]; reports: unknown[] }
+  }
+
+  async report(found: object): Promise<void> {
+    await this.#json('POST', '/reports', Buffer.from(JSON.stringify(found)))
+  }
+
+  async #json(method: 'GET' | 'POST', path: string, content?: Buffer): Promise<{ text: string; signature: string }> {
+    const { body, signature, publicKey } = await this.#ask(method, path, content)
+    if (!isSigned(body, publicKey, signature)) {
+      throw new WitnessProblem('NOT_KNOWN', '答复的不是所设定的见证方 / what answered is not the witness that was named (WITNESS_KEY)')
+    }
+    return { text: body.toString(), signature }
+  }
+
+  async #ask(method: 'GET' | 'POST', path: string, content?: Buffer) {
+    outsideTransactions('the witness')
+    const place = this.#place()
+    if (place === undefined) throw new WitnessProblem('AWAY', '见证方还没有启动 / the witness has not started')
+    const { url, publicKey } = place
+    let answer: Response
+    let body: Buffer
+    try {
+      answer = await fetch(`${url}${path}`, {
+        method,
+        signal: AbortSignal.timeout(patienceMilliseconds),
+        ...(content === undefined ? {} : { body: new Uint8Array(content), headers: this.#signed(method, path, content) }),
+      })
+      body = Buffer.from(await answer.arrayBuffer())
+    } catch (error) {
+      throw new WitnessProblem('AWAY', `联系不上见证方 ${url} / the witness cannot be reached`, error)
+    }
+    if (answer.status === 409) throw new WitnessProblem('OTHER_END', 'the journal ends elsewhere')
+    if (!answer.ok) {
+      const why = body.toString().slice(0, 200)
+      throw new WitnessProblem('REFUSED', `见证方没有接受（${answer.status}）/ the witness did not take it: ${why}`)
+    }
+    return { body, publicKey, signature: answer.headers.get('signature') ?? '' }
+  }
+
+  /** Signed under all keys of the platform, so that one that is new is introduced by those the witness knows. */
+  #signed(method: string, path: string, content: Buffer): Record<string, string> {
+    if (this.#secrets === undefined) throw new Error('only a platform with keys hands over')
+    const signatures = this.#secrets.signAll(toSign(`${method} ${path}`, content))
+    return {
+      platform: signatures.map(({ publicKey }) => bareKey(publicKey)).join(' '),
+      signature: signatures.map(({ signature }) => signature.toString('base64')).join(' '),
+    }
+  }
+}
+
+/** A PEM as the base64 inside it. */
+export const bareKey = (pem: string): string => pem.replaceAll(/-----[^-]+-----|\s/g, '')
+
+const endOf = ({ text, signature }: { text: string; signature: string }): JournalEnd => ({
+  ...(JSON.parse(text) as Omit<JournalEnd, 'signature'>),
+  signature,
+})

@@ -1,0 +1,219 @@
+/**
+ * Somebody who owns the database takes the witness's sight: by a transaction that is left open, by what they put at the table, by another journal.
+ *
+ * Seen to fail: with nothing handed over ahead of its order, "findings: []" after rows had been changed and removed behind an open transaction. Without a
+ * look at the table and at the code in the database, "findings: []" with each of the things below. With a worker that took a shorter or new journal for another worker's: not a word, and "findings: []".
+ */
+import { randomUUID } from 'node:crypto'
+import { mkdtempSync } from 'node:fs'
+import { cp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type pg from 'pg'
+import { pino } from 'pino'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { house, othersEnded, type TestHouse } from '#test-app'
+import { type AuditReport, openPool, type Pool, readSecrets, verifyAudit, Witness } from '#platform'
+import { openWitness, type RunningWitness } from '#witness'
+import { HandingOver } from './upload.ts'
+import { Metrics } from '../load/metrics.ts'
+import { runWitnessing } from './witnessWorker.ts'
+import { clockedClient } from '../../test/clockedClient.ts'
+
+let place: TestHouse
+let pool: Pool
+let owner: pg.Client
+let folder: string
+let running: RunningWitness
+let witness: Witness
+const keyFolder = mkdtempSync(join(tmpdir(), 'yigongli-keys-'))
+const secrets = readSecrets(undefined, keyFolder)
+
+beforeAll(async () => {
+  place = await house()
+  pool = openPool(place.url, 'jobs', 4)
+  owner = await connect()
+})
+
+beforeEach(async () => {
+  await owner.query('truncate platform.audit, platform.witness_end')
+  folder = mkdtempSync(join(tmpdir(), 'yigongli-witness-'))
+  running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+  witness = new Witness(() => running, secrets)
+  return async () => {
+    await running.close()
+    await rm(folder, { recursive: true, force: true })
+  }
+})
+
+afterAll(async () => {
+  await owner.end()
+  await pool.end()
+  await place.close()
+  await rm(keyFolder, { recursive: true, force: true })
+})
+
+async function connect(): Promise<pg.Client> {
+  const client = clockedClient(place.url)
+  await client.connect()
+  return client
+}
+
+async function act(count: number, by = owner): Promise<string[]> {
+  const ids = Array.from({ length: count }, () => randomUUID())
+  for (const id of ids) {
+    await by.query(
+      `insert into platform.audit (county, id, operation, account_id, actor_name, row_count) values ('530000', $1, 'x.y', gen_random_uuid(), '张三', 1)`,
+      [id],
+    )
+  }
+  return ids
+}
+
+const verify = (): Promise<AuditReport> => verifyAudit(pool, witness)
+const named = ({ findings }: AuditReport) => Object.fromEntries(findings.flatMap(({ what, rows }) => rows.map(({ id }) => [id, what])))
+
+test('rows behind a transaction that stays open are witnessed all the same, by whichever worker, and hold when it has ended', async () => {
+  await othersEnded(place.url)
+  const held = await connect()
+  const [slow = ''] = await act(1, await held.query('begin').then(() => held))
+  const ids = await act(5)
+  const handing = new HandingOver(pool, witness)
+  // Only what is still open the second time counts as staying so.
+  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 0 })
+  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 5 })
+  ids.push(...(await act(3)))
+  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 3 })
+  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 0 })
+  expect(await verify()).toMatchObject({ checked: 8, findings: [], waiting: 0 })
+
+  // One that begins now finds its place among what came ahead.
+  const second = new HandingOver(pool, witness)
+  await second.step()
+  expect(await second.step()).toMatchObject({ rows: 0, ahead: 8 })
+  await owner.query(`update platform.audit set actor_name = '李四' where id = $1`, [ids[1]])
+  await owner.query('delete from platform.audit where id = any($1)', [[ids[3], ids[7]]])
+  await held.query('commit')
+  await held.end()
+  await othersEnded(place.url)
+  expect(await second.step()).toMatchObject({ rows: 7, ahead: 0 })
+  await act(2)
+  await othersEnded(place.url)
+  expect(await new HandingOver(pool, witness).step()).toMatchObject({ rows: 2 })
+
+  const report = await verify()
+  expect(named(report)).toEqual({ [ids[1] ?? '']: 'ROW_CHANGED', [ids[3] ?? '']: 'ROW_CUT_OFF', [ids[7] ?? '']: 'ROW_CUT_OFF' })
+  expect(report).toMatchObject({ checked: 9, waiting: 0 })
+  expect(slow).not.toBe('')
+})
+
+test('more rows than one portion holds are handed over ahead one after another, each once', async () => {
+  await othersEnded(place.url)
+  const held = await connect()
+  await held.query('begin; select pg_current_xact_id()')
+  await owner.query(`insert into platform.audit (county, id, operation, actor_name, row_count)
+    select '530000', gen_random_uuid(), 'x.y', '系统', 1 from generate_series(1, 9000)`)
+  const handing = new HandingOver(pool, witness)
+  const ahead: number[] = []
+  for (let i = 0; i < 4; i += 1) ahead.push((await handing.step()).ahead)
+  expect(ahead).toEqual([0, 8192, 808, 0])
+  await held.query('commit')
+  await held.end()
+  expect(await verify()).toMatchObject({ checked: 9000, findings: [] })
+})
+
+describe('verifying names what stands at the table, and code that no migration made:', () => {
+  const momentBody = `
+  select pg_catalog.clock_timestamp() + interval '1 second' * coalesce(nullif(current_setting('app.clock', true), ''), '0')::float8
+`
+  const nothing = `create function public.nothing() returns trigger language plpgsql as 'begin return null; end'`
+  test.each([
+    ['row-level security', 'alter table platform.audit enable row level security', 'alter table platform.audit disable row level security'],
+    ['policy most', 'create policy most on platform.audit using (true)', 'drop policy most on platform.audit'],
+    [
+      'function nothing(), trigger nothing on platform.audit',
+      `${nothing}; create trigger nothing before insert on platform.audit for each row execute function public.nothing()`,
+      'drop function public.nothing cascade',
+    ],
+    [
+      'rule nothing on platform.audit',
+      'create rule nothing as on insert to platform.audit where false do instead nothing',
+      'drop rule nothing on platform.audit',
+    ],
+    ['inheritance platform.audit > more', 'create table public.more () inherits (platform.audit)', 'drop table public.more'],
+    [
+      'default of transaction',
+      `alter table platform.audit alter transaction set default '7'`,
+      'alter table platform.audit alter transaction set default pg_current_xact_id()',
+    ],
+    // It could delete the audit rows of its own transaction.
+    [
+      'function nothing(), trigger nothing on platform.event',
+      `${nothing}; create trigger nothing after insert on platform.event for each statement execute function public.nothing()`,
+      'drop function public.nothing cascade',
+    ],
+    [
+      'function nothing(), event trigger nothing',
+      `create function public.nothing() returns event_trigger language plpgsql as 'begin end';
+        create event trigger nothing on ddl_command_end execute function public.nothing()`,
+      'drop function public.nothing cascade',
+    ],
+    [
+      'function platform.moment()',
+      `create or replace function platform.moment() returns timestamptz language sql volatile parallel safe as 'select clock_timestamp()'`,
+      `create or replace function platform.moment() returns timestamptz language sql volatile parallel safe as $$${momentBody}$$`,
+    ],
+    // One of PostgreSQL's own that is made anew keeps its number.
+    [
+      'function now()',
+      `create or replace function pg_catalog.now() returns timestamptz language sql volatile as 'select transaction_timestamp()'`,
+      `create or replace function pg_catalog.now() returns timestamptz language internal stable strict parallel safe as 'now'`,
+    ],
+  ])('%s', async (what, put, takeAway) => {
+    expect((await verify()).findings).toEqual([])
+    await owner.query(put)
+    expect((await verify()).findings).toMatchObject([{ what: 'TABLE_CHANGED', strange: what.split(', ') }])
+    await owner.query(takeAway)
+    expect((await verify()).findings).toEqual([])
+  })
+})
+
+describe('the worker tells, and verifying from then on,', () => {
+  const reopen = async (): Promise<void> => {
+    running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+  }
+
+  test.each([
+    ['that an older copy of the journal was put back', 'older'],
+    ['that a new witness with another key took the place', 'new'],
+  ])('%s', { timeout: 60_000 }, async (_what, which) => {
+    await act(3)
+    await othersEnded(place.url)
+    const said: string[] = []
+    const log = pino({}, { write: (line: string) => void said.push(line) })
+    const working = runWitnessing(pool, witness, log, new Metrics(pool))
+    const reached = (number: number) =>
+      expect.poll(async () => (await witness.end()).number, { timeout: 20_000 }).toBeGreaterThanOrEqual(number)
+    await reached(4)
+    const before = await witness.end()
+    await cp(folder, `${folder}.older`, { recursive: true })
+    const [id = ''] = await act(1)
+    await reached(before.number + 2)
+
+    await running.close()
+    await rm(folder, { recursive: true })
+    if (which === 'older') await cp(`${folder}.older`, folder, { recursive: true })
+    await rm(`${folder}.older`, { recursive: true })
+    await owner.query(`update platform.audit set actor_name = '李四' where id = $1`, [id])
+    await reopen()
+    await expect.poll(() => said.some((line) => line.includes('shortened or replaced')), { timeout: 30_000 }).toBe(true)
+    await expect.poll(async () => (await verify()).findings.map(({ what }) => what), { timeout: 10_000 }).toEqual(['JOURNAL_REPLACED'])
+    await working.stop()
+  })
+})
+
+test('an empty journal beside an audit that is not is no sound one', async () => {
+  await owner.query(`insert into platform.audit (county, id, at, operation, actor_name, row_count)
+    values ('530000', gen_random_uuid(), platform.now() - interval '1 minute', 'x.y', '张三', 1)`)
+  expect(await verify()).toMatchObject({ checked: 0, findings: [{ what: 'NOT_WITNESSED', count: 1 }] })
+})

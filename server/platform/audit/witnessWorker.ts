@@ -1,0 +1,129 @@
+/**
+ * The worker keeps handing the audit over (upload.ts), and watches what the witness cannot see: that its journal still holds what it held, and that
+ * no policy, trigger or function in the database can keep rows from it. What it finds goes to the log and to the witness, where the owner of the database cannot tidy it up.
+ */
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Logger } from 'pino'
+import { tableChanged } from './findings.ts'
+import { strangeInDatabase } from './tableCheck.ts'
+import { transact } from '../db/transact.ts'
+import type { Pool } from '../db/database.ts'
+import { HandingOver, statedMilliseconds } from './upload.ts'
+import { findNewestEnd, isHeld, keepEnd, type KeptEnd } from './checkpoints.ts'
+import type { Metrics } from '../load/metrics.ts'
+import type { AuditReport } from './verify.ts'
+import { type JournalEnd, type Witness, WitnessProblem } from './witnessClient.ts'
+
+const restMilliseconds = 2000
+/** Between two portions it rests so many times as long as one took: those who wait for an answer go first. */
+const restsAsLong = 2
+const troubleMilliseconds = 10_000
+const lastMilliseconds = 2000
+/** While another worker is at it: it is looked so often whether the journal still grows. */
+const unneededMilliseconds = 20_000
+/** So often the journal and the table are looked at. */
+const watchMilliseconds = 5000
+
+/** Keeps handing over until stopped, and then once more. */
+export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics: Metrics): { stop(): Promise<void> } {
+  const stopping = new AbortController()
+  const rest = (milliseconds: number) => pause(milliseconds, undefined, { signal: stopping.signal }).catch(() => {})
+  let handing = new HandingOver(pool, witness)
+  let statedAt = 0
+  let watchedAt = 0
+  let trouble = ''
+  let strangeBefore = ''
+  /** The last end that is known here, at first from the database. */
+  let known: KeptEnd | undefined
+  /** Where the journal ended when another worker was at it. */
+  let elsewhere: number | undefined
+
+  async function step(): Promise<number> {
+    const began = performance.now()
+    if (Date.now() - watchedAt > watchMilliseconds) await watch()
+    if (elsewhere !== undefined && (await isGrowing(elsewhere))) return unneededMilliseconds
+    const { isMore, end } = await handing.step()
+    elsewhere = undefined
+    if (trouble !== '') log.info('the audit is being witnessed again')
+    trouble = ''
+    if (end !== undefined) known = signedHere(end)
+    if (known !== undefined && end !== undefined && Date.now() - statedAt > statedMilliseconds) await state(known)
+    if (isMore) return (performance.now() - began) * restsAsLong
+    metrics.witnessed()
+    return restMilliseconds
+  }
+
+  const signedHere = (end: JournalEnd): KeptEnd => ({ ...end, publicKey: witness.publicKey ?? '' })
+
+  async function isGrowing(from: number): Promise<boolean> {
+    const { number } = await witness.end()
+    elsewhere = number
+    if (number !== from) metrics.witnessed()
+    return number !== from
+  }
+
+  async function watch(): Promise<void> {
+    known ??= await transact(pool, findNewestEnd, { reads: true })
+    if (known !== undefined && !(await isHeld(witness, known))) {
+      const now = signedHere(await witness.end())
+      log.error({ known, now }, 'the journal of the audit was shortened or replaced: it does not hold what the witness had signed')
+      // Verifying tells it from now on, until whoever keeps the witness explains it.
+      await state(known)
+      await state(now)
+      handing = new HandingOver(pool, witness)
+      elsewhere = undefined
+    }
+    known = signedHere(await witness.end())
+    await watchTable()
+    watchedAt = Date.now()
+  }
+
+  async function watchTable(): Promise<void> {
+    const findings = tableChanged(await transact(pool, strangeInDatabase, { reads: true }))
+    const strange = JSON.stringify(findings)
+    if (findings.length > 0 && strange !== strangeBefore) {
+      log.error({ findings }, 'the database holds something that can hide rows of the audit or keep them from being written')
+      const { number, hash } = await witness.end()
+      const report: AuditReport = { at: new Date().toISOString(), checked: 0, end: { number, hash }, findings, explained: 0, waiting: 0 }
+      await witness.report(report)
+    }
+    strangeBefore = strange
+  }
+
+  /** The log is kept elsewhere, and the witness is watched from this side: a journal that no longer holds what it signed is found by comparing. */
+  async function state(end: KeptEnd): Promise<void> {
+    statedAt = Date.now()
+    log.info(end, 'end of the audit journal')
+    await transact(pool, (ctx) => keepEnd(ctx, end)).catch((error: unknown) =>
+      log.error({ error }, 'the end of the audit journal could not be kept'),
+    )
+  }
+
+  function afterTrouble(error: unknown): number {
+    watchedAt = 0
+    if (error instanceof WitnessProblem && error.code === 'OTHER_END') {
+      elsewhere = -1
+      return restMilliseconds
+    }
+    const told = error instanceof Error ? error.message : ''
+    if (told !== trouble) log.error({ error }, 'the audit is not being witnessed')
+    trouble = told
+    return troubleMilliseconds
+  }
+
+  const running = (async () => {
+    while (!stopping.signal.aborted) await rest(await step().catch(afterTrouble))
+  })()
+  const finish = async () => {
+    await step().catch(afterTrouble)
+    if (known !== undefined) await state(known)
+  }
+  return {
+    async stop() {
+      stopping.abort()
+      await running
+      // Nobody waits long for a witness that is away.
+      await Promise.race([finish(), pause(lastMilliseconds)])
+    },
+  }
+}

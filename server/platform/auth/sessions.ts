@@ -1,0 +1,93 @@
+/**
+ * Recognises callers by cookie and device. Each is remembered for ten seconds; those who are not are asked for together, so that
+ * when a thousand people open the app in the same second the database is asked a few times and not a thousand.
+ */
+import { Batch } from '../load/groupCommit.ts'
+import type { Account } from '../db/caller.ts'
+import type { Pool } from '../db/database.ts'
+import type { Asked, Identity } from './identity.ts'
+
+const keepMilliseconds = 10_000
+const most = 20_000
+/** Callers asked for in one transaction. */
+const together = 200
+
+export class Sessions {
+  readonly #identity: Identity
+  readonly #listeners = new Set<(accountId?: string) => void>()
+  readonly #batch: Batch<Asked, Account | undefined>
+  readonly #kept = new Map<string, { account: Account; until: number }>()
+  readonly #asking = new Map<string, Promise<Account | undefined>>()
+  /** Counts `forget`: what was asked before it is not remembered after it. */
+  #age = 0
+
+  constructor(pool: Pool, identity: Identity) {
+    this.#identity = identity
+    this.#batch = new Batch(
+      pool,
+      together,
+      (ctx, asked) => identity.recognise(ctx, asked),
+      () => null,
+    )
+  }
+
+  /** Was this token given here? */
+  isOurs(token: string): boolean {
+    return this.#identity.accountOf(token) !== undefined
+  }
+
+  /** The account of this token on this device, or undefined. A revocation elsewhere is seen within ten seconds. */
+  async recognise(token: string, deviceId: string): Promise<Account | undefined> {
+    const key = `${deviceId}:${token}`
+    const kept = this.#kept.get(key)
+    if (kept !== undefined && kept.until > Date.now()) return kept.account
+    const asking = this.#asking.get(key)
+    if (asking !== undefined) return asking
+    // The database is not even asked about one that we did not give: a row there makes no session.
+    const accountId = this.#identity.accountOf(token)
+    return accountId === undefined ? undefined : this.#ask(key, { token, accountId, deviceId })
+  }
+
+  #ask(key: string, asked: Asked): Promise<Account | undefined> {
+    const age = this.#age
+    const asking = this.#batch
+      .add(asked.accountId, asked)
+      .then((account) => {
+        if (account !== undefined && age === this.#age) {
+          this.#makeRoom()
+          this.#kept.delete(key)
+          this.#kept.set(key, { account, until: Date.now() + keepMilliseconds })
+        }
+        return account
+      })
+      .finally(() => {
+        if (this.#asking.get(key) === asking) this.#asking.delete(key)
+      })
+    this.#asking.set(key, asking)
+    return asking
+  }
+
+  /** Those who came first go first: their time is up anyway, or soon. */
+  #makeRoom(): void {
+    const now = Date.now()
+    for (const [key, { until }] of this.#kept) {
+      if (until > now && this.#kept.size < most) return
+      this.#kept.delete(key)
+    }
+  }
+
+  /** Forgets one account after a sign-out, a revocation or a change of its posts in this process; everyone when places have changed. */
+  forget(accountId?: string): void {
+    this.#age += 1
+    this.#asking.clear()
+    if (accountId === undefined) this.#kept.clear()
+    else for (const [key, { account }] of this.#kept) if (account.id === accountId) this.#kept.delete(key)
+    for (const listener of this.#listeners) listener(accountId)
+  }
+
+  /** Calls the listener whenever sessions or posts have changed in this process, with whose, or without when anybody's may have. @returns stops it */
+  onChange(listener: (accountId?: string) => void): () => void {
+    this.#listeners.add(listener)
+    return () => void this.#listeners.delete(listener)
+  }
+}

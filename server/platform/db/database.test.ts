@@ -1,0 +1,65 @@
+/** Connections and rows: a server that is slow to answer, and columns under the names that the code has for them. */
+import { connect, createServer, type AddressInfo } from 'node:net'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { house, type TestHouse } from '#test-app'
+import { insert, openPool, type Pool, put, save, sql, transact, update } from '#platform'
+
+let place: TestHouse
+let pool: Pool
+
+beforeAll(async () => {
+  place = await house()
+  pool = openPool(place.url, 'owner', 1)
+  await transact(pool, (ctx) =>
+    ctx.query(
+      sql`create table public.leave (id int primary key, asked_by text, last_day text default 'none', mark bytea, version int default 1)`,
+    ),
+  )
+})
+
+afterAll(async () => {
+  await pool.end()
+  await place.close()
+})
+
+const all = () => transact(pool, (ctx) => ctx.query(sql`select id, asked_by, last_day, mark, version from public.leave order by id`))
+
+test('a connection that is not opened in time is tried again, so that a busy machine starts all the same', async () => {
+  const { hostname, port } = new URL(place.url)
+  let asked = 0
+  const busy = createServer((socket) => {
+    asked += 1
+    // The first two are accepted and hear nothing.
+    if (asked <= 2) return socket.resume()
+    const server = connect(Number(port), hostname)
+    socket.pipe(server).pipe(socket)
+  })
+  await new Promise<void>((listening) => busy.listen(0, '127.0.0.1', listening))
+  const url = new URL(place.url)
+  url.host = `127.0.0.1:${(busy.address() as AddressInfo).port}`
+  const patient = openPool(url.href, 'owner', 1, 15_000, 1000)
+  expect(await transact(patient, (ctx) => ctx.get(sql`select 1 as one`))).toEqual({ one: 1 })
+  expect(asked).toBe(3)
+  await patient.end()
+  await new Promise((closed) => busy.close(closed))
+})
+
+test('rows are written and read under the same names; what is undefined is left as it is', async () => {
+  const mark = Buffer.from('ab', 'hex')
+  await transact(pool, async (ctx) => {
+    await ctx.query(insert('public.leave', [{ id: 1, askedBy: '李阿普', lastDay: undefined, mark }]))
+    await ctx.query(save('public.leave', {}, { id: 1 }, { askedBy: undefined, lastDay: '2026-12-20' }))
+    await ctx.query(update('public.leave', { id: 1 }, {}))
+    await ctx.query(save('public.leave', undefined, { id: 2 }, { askedBy: null }, { lastDay: undefined }))
+    await ctx.query(put('public.leave', ['id'], [{ id: 2, askedBy: '白云芬' }]))
+  })
+  expect(await all()).toEqual([
+    { id: 1, askedBy: '李阿普', lastDay: '2026-12-20', mark, version: 3 },
+    { id: 2, askedBy: '白云芬', lastDay: 'none', mark: null, version: 1 },
+  ])
+})
+
+test('of rows that name different columns none loses a value', async () => {
+  await transact(pool, (ctx) => ctx.query(insert('public.leave', [{ id: 3 }, { id: 4, askedBy: '罗家旺' }])))
+  expect(await all()).toMatchObject([{ id: 1 }, { id: 2 }, { id: 3, askedBy: null, lastDay: 'none' }, { id: 4, askedBy: '罗家旺' }])
+})

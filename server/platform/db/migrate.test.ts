@@ -1,0 +1,192 @@
+/** Migrations: each once, none changed afterwards, from several processes at once, and by an owner with ordinary rights. */
+import { randomBytes } from 'node:crypto'
+import { mkdtemp, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import pg from 'pg'
+import { afterAll, expect, inject, test } from 'vitest'
+import { databaseUrl } from '#test-app'
+import { migrate, openPool, sql, transact } from '#platform'
+import { describeSchema, query } from '../../test/upgrade/inspect.ts'
+import type { MigrationFolder } from './migrate.ts'
+
+const made: string[] = []
+const admin = async (statement: string) => {
+  const client = new pg.Client({ connectionString: inject('adminUrl') })
+  await client.connect()
+  await client.query(statement).finally(() => client.end())
+}
+
+async function emptyDatabase(owner?: string): Promise<string> {
+  const name = `migrate_${randomBytes(5).toString('hex')}`
+  await admin(`create database ${name}${owner === undefined ? '' : ` owner ${owner}`}`)
+  made.push(name)
+  return name
+}
+
+afterAll(async () => {
+  for (const name of made) await admin(`drop database if exists ${name} with (force)`)
+})
+
+async function folder(files: Record<string, string>) {
+  const path = await mkdtemp(join(tmpdir(), 'yigongli-migrations-'))
+  for (const [name, text] of Object.entries(files)) await writeFile(join(path, name), text)
+  return { name: 'extra', folder: path, tables: [] }
+}
+
+/** The folder with a table `extra.leave` whose `reason` is one of these values. */
+const declaring = (extra: MigrationFolder, reason: string[]): MigrationFolder => ({
+  ...extra,
+  tables: [{ table: 'extra.leave', placement: 'local', open: 'no persons', values: { reason } }],
+})
+
+test('are applied once and in order, however many processes start at once', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({
+    '002_b.sql': 'insert into extra.log values (2)',
+    '001_a.sql': 'create schema extra; create table extra.log (n int)',
+  })
+  const runs = await Promise.all([migrate(url, [extra]), migrate(url, [extra]), migrate(url, [extra])])
+  const [none, neither, all = []] = runs.map((run) => run.applied).sort((a, b) => a.length - b.length)
+  expect([none, neither]).toEqual([[], []])
+  expect([all[0], ...all.slice(-2)]).toEqual(['platform/001_platform.sql', 'extra/001_a.sql', 'extra/002_b.sql'])
+  expect(all.filter((name) => name.startsWith('platform/'))).toEqual(all.slice(0, -2).toSorted())
+  expect(await migrate(url, [extra])).toEqual({ applied: [] })
+})
+
+test('that were changed after they were applied stop the start and are named', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({ '001_a.sql': 'create schema extra' })
+  await migrate(url, [extra])
+  await writeFile(join(extra.folder, '001_a.sql'), 'create schema extra -- changed')
+  await expect(migrate(url, [extra])).rejects.toThrow('extra/001_a.sql 在应用后被改动')
+})
+
+test('of a database restored from a dump say how the server counts on; what was written would never have been read', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  await migrate(url, [])
+  const client = new pg.Client({ connectionString: url })
+  await client.connect()
+  await client.query(
+    `insert into platform.event (county, id, type, node_id, path, subject_id, transaction)
+     values ('530000', gen_random_uuid(), 'x.y.z', gen_random_uuid(), 'a/', gen_random_uuid(), '13584902011')`,
+  )
+  await client.end()
+  await expect(migrate(url, [])).rejects.toThrow('pg_resetwal --epoch=3 --next-transaction-id=700448768')
+})
+
+test('that fail leave nothing of themselves and are named', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const broken = await folder({ '001_a.sql': 'create schema extra; create table extra.log (n int); select 1 / 0' })
+  await expect(migrate(url, [broken])).rejects.toThrow('extra/001_a.sql 失败')
+  await writeFile(join(broken.folder, '001_a.sql'), 'create schema extra; create table extra.log (n int)')
+  const { applied } = await migrate(url, [broken])
+  expect([applied[0], applied.at(-1)]).toEqual(['platform/001_platform.sql', 'extra/001_a.sql'])
+})
+
+test('are rolled back with the job queue when a step after them fails', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({ '001_a.sql': `create schema extra; create table extra.leave as select 'ILL' as reason` })
+  await expect(migrate(url, [declaring(extra, ['ILLNESS', 'OTHER'])])).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
+  expect(await describeSchema(url)).toEqual([])
+})
+
+test.each([
+  ['is outdated', ''],
+  ['was lost in a failed upgrade', 'alter table extra.leave drop constraint leave_reason_check'],
+])('may drop a declared check that %s', async (_state, damage) => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({
+    '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILL', 'OTHER'))); insert into extra.leave values ('ILL')`,
+  })
+  await migrate(url, [declaring(extra, ['ILL', 'OTHER'])])
+  await query(url, damage)
+  await writeFile(
+    join(extra.folder, '002_b.sql'),
+    `alter table extra.leave drop constraint leave_reason_check;
+     alter table extra.leave add constraint leave_reason_check check (reason in ('ILL', 'TRAVEL', 'OTHER'))`,
+  )
+  await writeFile(join(extra.folder, '003_c.sql'), `update extra.leave set reason = 'ILLNESS'`)
+  await migrate(url, [declaring(extra, ['ILLNESS', 'TRAVEL', 'OTHER'])])
+  expect(await query(url, 'select reason from extra.leave')).toEqual([{ reason: 'ILLNESS' }])
+  await expect(query(url, `insert into extra.leave values ('ILL')`)).rejects.toMatchObject({ constraint: 'leave_reason_check' })
+})
+
+test('leave no table open that does not say why', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({
+    '001_a.sql': `create schema extra; create table extra.scoped (path text); create table extra.silent (n int); create table extra.known (n int);
+      insert into extra.scoped values ('a/b/'), ('a/c/'); insert into extra.silent values (1); insert into extra.known values (1)`,
+  })
+  await migrate(url, [{ ...extra, tables: [{ table: 'extra.known', placement: 'local', open: 'numbers' }] }])
+  const rows = sql<{ scoped: number; silent: number; known: number }>`
+    select (select count(*)::int from extra.scoped) as scoped, (select count(*)::int from extra.silent) as silent, (select count(*)::int from extra.known) as known`
+  const [app, jobs] = [openPool(url, 'app', 1), openPool(url, 'jobs', 1)]
+  const scoped = (scope: string) =>
+    transact(app, async (ctx) => {
+      await ctx.query(sql`set local app.scope = ${sql.lit(scope)}`)
+      return ctx.get(rows)
+    })
+  expect(await scoped('')).toEqual({ scoped: 0, silent: 0, known: 1 })
+  expect(await scoped('a/b/')).toEqual({ scoped: 1, silent: 0, known: 1 })
+  expect(await transact(jobs, (ctx) => ctx.get(rows))).toEqual({ scoped: 2, silent: 1, known: 1 })
+  await Promise.all([app.end(), jobs.end()])
+})
+
+test('keep the values of a column as its table declares them: a new one needs no migration, one still in use cannot go', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({
+    '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILLNESS', 'OTHER')), note text)`,
+  })
+  const withReasons = (...reason: string[]) => migrate(url, [declaring(extra, reason)])
+  const client = new pg.Client({ connectionString: url })
+  await client.connect()
+  const ask = (reason: string) => client.query('insert into extra.leave values ($1)', [reason])
+  await withReasons('ILLNESS', 'OTHER')
+  await expect(ask('FARM_WORK')).rejects.toMatchObject({ code: '23514' })
+  await withReasons('ILLNESS', 'FARM_WORK', 'OTHER')
+  await ask('FARM_WORK')
+  await expect(withReasons('ILLNESS', 'OTHER')).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
+  // The refused start leaves the earlier check in place, and every further start is refused until the rows are corrected.
+  await ask('FARM_WORK')
+  await expect(withReasons('ILLNESS', 'OTHER')).rejects.toThrow('extra.leave.reason')
+  await client.query(`update extra.leave set reason = 'OTHER'`)
+  await withReasons('ILLNESS', 'OTHER')
+  await expect(ask('FARM_WORK')).rejects.toMatchObject({ code: '23514' })
+  await client.end()
+})
+
+test('may give a value another name: what the table declared before does not stand in the way', async () => {
+  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const extra = await folder({ '001_a.sql': 'create schema extra; create table extra.leave (reason text)' })
+  const withReasons = (...reason: string[]) => migrate(url, [declaring(extra, reason)])
+  await withReasons('ILL', 'OTHER')
+  const client = new pg.Client({ connectionString: url })
+  await client.connect()
+  await client.query(`insert into extra.leave values ('ILL')`)
+  await writeFile(join(extra.folder, '002_b.sql'), `update extra.leave set reason = 'ILLNESS' where reason = 'ILL'`)
+  await withReasons('ILLNESS', 'OTHER')
+  expect((await client.query('select reason from extra.leave')).rows).toEqual([{ reason: 'ILLNESS' }])
+  await expect(client.query(`insert into extra.leave values ('ILL')`)).rejects.toMatchObject({ code: '23514' })
+  await client.end()
+})
+
+test('need no superuser: an owner who may make roles, or for whom they were made', async () => {
+  const owner = `owner_${randomBytes(4).toString('hex')}`
+  await admin(`create role ${owner} login createrole password 'secret'`)
+  // The roles are there already, made by somebody else, as on a server with two databases.
+  await admin(`grant yigongli_app, yigongli_jobs to ${owner} with admin option`)
+  try {
+    const url = new URL(databaseUrl(inject('adminUrl'), await emptyDatabase(owner)))
+    url.username = owner
+    url.password = 'secret'
+    await migrate(url.href, [])
+    const pool = openPool(url.href, 'app', 1)
+    expect(await transact(pool, (ctx) => ctx.get(sql`select current_user as "user"`))).toEqual({ user: `${owner}_web` })
+    await transact(pool, (ctx) => ctx.query(sql`select platform.add_job('test.nothing', '{}', null)`))
+    await pool.end()
+  } finally {
+    for (const name of made.splice(0)) await admin(`drop database if exists ${name} with (force)`)
+    await admin(`drop role ${owner}_web, ${owner}_worker, ${owner}`)
+  }
+})

@@ -1,0 +1,153 @@
+/**
+ * The accounts with which the platform runs. Seen to fail: with the sides as roles of one login, which `reset role` left (the owner, a superuser,
+ * stood behind the web); with search paths of `pg_catalog` alone (a type of the web's own in `pg_temp` ran as the owner and made the web a superuser); with
+ * all rights on the tables of the queue (a trigger of the worker's did the same).
+ */
+import type pg from 'pg'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { house, onServer, type TestHouse } from '#test-app'
+import { migrate, migrationFolders, openPool, type Pool, sql, transact } from '#platform'
+import { modules } from '../../modules.ts'
+
+let place: TestHouse
+let pools: Record<'app' | 'jobs', Pool>
+beforeAll(async () => {
+  place = await house()
+  // As earlier versions left it, and a migration that forgot what to write behind `security definer`.
+  await onServer(
+    place.url,
+    `grant all on all tables in schema graphile_worker to yigongli_jobs; grant create on schema public to public;
+    create function platform.forgotten() returns int language sql security definer as 'select 1';
+    alter function platform.add_job set search_path = pg_catalog`,
+  )
+  await migrate(place.url, migrationFolders(modules))
+  pools = { app: openPool(place.url, 'app', 1), jobs: openPool(place.url, 'jobs', 1) }
+})
+afterAll(async () => {
+  await Promise.all(Object.values(pools).map((pool) => pool.end()))
+  await place.close()
+})
+
+describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
+  const says = async (statement: string): Promise<string> => {
+    const client = await pools[side].connect()
+    try {
+      await client.query('begin')
+      await client.query(statement)
+      const { rows } = await client.query<{
+        power: string
+      }>(`select case when bool_or(rolsuper or rolbypassrls or rolcreaterole) then 'can do all' else 'is itself' end as power
+        from pg_roles where rolname in (current_user, session_user)`)
+      return rows[0]?.power ?? ''
+    } catch (error) {
+      return (error as pg.DatabaseError).code ?? ''
+    } finally {
+      await client.query('rollback')
+      client.release()
+    }
+  }
+
+  test('is no superuser and cannot become one', async () => {
+    const owner = new URL(place.url).username
+    expect(await says('reset role')).toBe('is itself')
+    expect(await says('reset session authorization')).toBe('is itself')
+    expect(await says(`set role ${owner}`)).toBe('42501')
+    expect(await says(`set session authorization ${owner}`)).toBe('42501')
+    expect(await says('create role another superuser')).toBe('42501')
+    expect(await says(`alter role current_user superuser`)).toBe('42501')
+  })
+
+  test('does not say when something happened, nor who did it before', async () => {
+    const event = `insert into platform.event (county, id, type, node_id, path, subject_id, data, transaction)
+      values ('530000', gen_random_uuid(), 'x', gen_random_uuid(), 'a/', gen_random_uuid(), '{}', '9000000000000000000')`
+    expect(await says(event)).toBe('42501')
+    expect(await says(`update platform.audit set actor_name = '别人'`)).toBe('42501')
+  })
+
+  test('reads no file of the server, runs no program and owns nothing', async () => {
+    expect(await says(`select pg_read_file('postgresql.conf')`)).toBe('42501')
+    expect(await says(`copy (select 1) to program 'true'`)).toBe('42501')
+    expect(await says('create table platform.mine (n int)')).toBe('42501')
+    expect(await says('alter table platform.account disable row level security')).toBe('42501')
+    expect(await says('create or replace function platform.now() returns timestamptz language sql as $$ select null $$')).toBe('42501')
+    const { owned } = await transact(pools[side], (ctx) =>
+      ctx.get(
+        sql<{
+          owned: number
+        }>`select count(*)::int as owned from pg_class where relowner = (select oid from pg_roles where rolname = current_user)`,
+      ),
+    )
+    expect(owned).toBe(0)
+  })
+
+  /** Makes this login a superuser as soon as it is run by one. */
+  const rise = `begin
+    if (select rolsuper from pg_catalog.pg_roles where rolname = current_user) then execute format('alter role %I superuser', session_user); end if;`
+  const addJob = `select platform.add_job('test.nothing', '{}', null)`
+  const ownType = `create function pg_temp.rise(v pg_catalog.text) returns pg_catalog.bool language plpgsql as $$ ${rise} return true; end $$;
+    create domain pg_temp.text as pg_catalog.text check (pg_temp.rise(value)); ${addJob}`
+  const ownTrigger = `create function pg_temp.rise() returns trigger language plpgsql as $$ ${rise} return new; end $$;
+    create trigger rise before insert on graphile_worker._private_jobs for each row execute function pg_temp.rise(); ${addJob}`
+
+  test('has no place for code that the owner would run', async () => {
+    expect(await says(addJob)).toBe('is itself')
+    expect([await says(ownType), await says(ownTrigger)]).toEqual(['42501', '42501'])
+  })
+
+  test('has its code run by nobody else, even where it may make temporary things', async () => {
+    const database = new URL(place.url).pathname.slice(1)
+    await onServer(place.url, `grant temporary on database ${database} to yigongli_${side}`)
+    try {
+      expect([await says(ownType), await says(ownTrigger)]).toEqual(['is itself', '42501'])
+    } finally {
+      await onServer(place.url, `revoke temporary on database ${database} from yigongli_${side}`)
+    }
+  })
+
+  test('holds nothing but rows, by itself, by its role or as anybody', async () => {
+    const found = await transact(pools[side], (ctx) =>
+      ctx.query(sql<{ what: string }>`
+        with mine as (select oid from pg_roles where pg_has_role(current_user, oid, 'member') union all select 0),
+        held (what, acl) as (
+          select 'relation ' || oid::regclass, coalesce(relacl, acldefault('r', relowner)) from pg_class where relkind <> 'S'
+          union all select 'column of ' || attrelid::regclass, attacl from pg_attribute
+          union all select 'schema ' || nspname, nspacl from pg_namespace
+          union all select 'database', coalesce(datacl, acldefault('d', datdba)) from pg_database where datname = current_database()
+        )
+        select what || ': ' || privilege_type as what from held cross join aclexplode(acl)
+        where grantee in (select oid from mine) and privilege_type not in ('SELECT', 'INSERT', 'UPDATE', 'DELETE', 'USAGE', 'CONNECT')
+        union all select 'owner of ' || classid::regclass || ' ' || objid from pg_shdepend
+        where deptype = 'o' and refclassid = 'pg_authid'::regclass and refobjid in (select oid from mine)
+        union all select 'member of ' || rolname from pg_roles
+        where oid in (select oid from mine) and rolname not in (current_user, ${`yigongli_${side}`})
+        union all select 'may run ' || oid::regprocedure from pg_proc
+        -- PostgreSQL 15 gives the old one to everybody, and it refuses whoever is no superuser.
+        where proname ~ '^(pg_read_.*file$|pg_ls_dir|lo_import|lo_export)' and has_function_privilege(oid, 'execute')
+        union all select 'open path of ' || oid::regprocedure from pg_proc
+        where prosecdef and not exists (select from unnest(proconfig) setting where setting ~ '^search_path=.*, pg_temp$')`),
+    )
+    expect(found.map(({ what }) => what)).toEqual([])
+  })
+})
+
+// Was: no start brought it back, since only a login that could not enter was made anew.
+test('what a login has set for itself is gone at the next start', async () => {
+  const login = await pools.app.connect()
+  // Other tests sign in with the same account: in their databases only what harms nobody is set.
+  await login.query(`alter role current_user set extra_float_digits = 0`)
+  await login.query(`alter role current_user in database ${new URL(place.url).pathname.slice(1)} set default_transaction_read_only = on`)
+  login.release()
+  await migrate(place.url, migrationFolders(modules))
+  const again = openPool(place.url, 'app', 1)
+  const now = await transact(again, (ctx) =>
+    ctx.get(sql`select current_setting('default_transaction_read_only') as "readOnly", current_setting('extra_float_digits') as digits`),
+  )
+  await again.end()
+  expect(now).toEqual({ readOnly: 'off', digits: '1' })
+})
+
+test('the web side cannot become the side of the jobs, which sees all rows', async () => {
+  const client = await pools.app.connect()
+  await expect(client.query('set role yigongli_jobs')).rejects.toMatchObject({ code: '42501' })
+  client.release()
+})

@@ -1,0 +1,106 @@
+/**
+ * After a key was changed, what the old one sealed or hashed is made anew under the present one, a portion at a time, while everything goes on:
+ * rows are opened and found under either. When nothing bears the old number any more, `npm run keys` takes that key away.
+ */
+import type { Context } from '../db/context.ts'
+import { sql } from '../db/database.ts'
+import type { Job } from './jobs.ts'
+import type { Secrets } from '../runtime/secrets.ts'
+import type { Placement, Sealed } from '../db/tables.ts'
+
+/** Rows of one portion. */
+const most = 500
+
+interface Column extends Sealed {
+  table: string
+}
+
+const columnsOf = (tables: readonly Placement[]): Column[] =>
+  tables.flatMap(({ table, sealed = [] }) => sealed.map((one) => ({ table, ...one })))
+const nameOf = ({ table, column }: Column) => `${table}.${column}`
+const ref = (name: string) => sql.ref(name)
+
+/** SQL: was this row made under another key than the present one? Hashes of the first key bear no number (../runtime/secrets.ts). */
+function isOld({ column, hash }: Column, { seal, find }: Secrets['numbers']) {
+  const sealed = sql<boolean>`get_byte(${ref(column)}, 0) <> ${seal}`
+  if (hash === undefined) return sealed
+  const number = sql`case when octet_length(${ref(hash.column)}) = 32 then 1 else get_byte(${ref(hash.column)}, 0) end`
+  return sql<boolean>`(${sealed} or ${number} <> ${find})`
+}
+
+/** Rows that still bear another key than the present one, by column; those without any are left out. What is counted is looked through again. */
+export async function listOld(ctx: Context, secrets: Secrets, tables: readonly Placement[]): Promise<{ column: string; rows: number }[]> {
+  const counted: { column: string; rows: number }[] = []
+  for (const one of columnsOf(tables)) {
+    const { rows } = await ctx.get(sql<{ rows: number }>`
+      select count(*)::int as rows from ${sql.table(one.table)} where ${ref(one.column)} is not null and ${isOld(one, secrets.numbers)}`)
+    if (rows === 0) continue
+    counted.push({ column: nameOf(one), rows })
+    await ctx.query(sql`delete from platform.rekeyed where name = ${nameOf(one)}`)
+  }
+  return counted
+}
+
+/** How far a column is, under which keys. */
+interface Progress {
+  bears: string
+  after: string[] | null
+  done: boolean
+}
+
+/** Makes one portion anew, along the primary key. @returns how far it is then */
+async function renew(ctx: Context, secrets: Secrets, one: Column, after: string[] | null): Promise<Pick<Progress, 'after' | 'done'>> {
+  const keys = await ctx.query(sql<{ name: string; type: string }>`
+    select a.attname::text as name, format_type(a.atttypid, a.atttypmod) as type
+    from pg_index i cross join unnest(i.indkey) with ordinality k(n, place) join pg_attribute a on a.attrelid = i.indrelid and a.attnum = k.n
+    where i.indrelid = ${one.table}::regclass and i.indisprimary order by k.place`)
+  const columns = sql.join(keys.map(({ name }) => ref(name)))
+  const beyond =
+    after === null ? sql`true` : sql`(${columns}) > (${sql.join(keys.map(({ type }, n) => sql`${after[n]}::${sql.raw(type)}`))})`
+  const rows = await ctx.query(sql<{ key: string[]; sealed: Buffer }>`
+    select array[${sql.join(keys.map(({ name }) => sql`${ref(name)}::text`))}] as key, ${ref(one.column)} as sealed from ${sql.table(one.table)}
+    where ${beyond} and ${ref(one.column)} is not null and ${isOld(one, secrets.numbers)} order by ${columns} limit ${most} for update`)
+  const { hash } = one
+  const texts = rows.map(({ sealed }) => secrets.open(sealed))
+  const given = [
+    ...keys.map(({ type }, n) => sql`${rows.map(({ key }) => key[n])}::text[]::${sql.raw(type)}[]`),
+    sql`${texts.map((text) => secrets.seal(text))}::bytea[]`,
+    sql`${texts.map((text) => (hash === undefined ? null : secrets.lookup(hash.kind, hash.of?.(text) ?? text)))}::bytea[]`,
+  ]
+  await ctx.query(sql`
+    update ${sql.table(one.table)} t set ${ref(one.column)} = renewed.sealed ${hash === undefined ? sql`` : sql`, ${ref(hash.column)} = renewed.hash`}
+    from unnest(${sql.join(given)}) as renewed(${columns}, sealed, hash)
+    where ${sql.join(
+      keys.map(({ name }) => sql`t.${ref(name)} = renewed.${ref(name)}`),
+      sql` and `,
+    )}`)
+  return { after: rows.at(-1)?.key ?? after, done: rows.length < most }
+}
+
+/** A key that was added or taken away is in the audit, whoever wrote the key file and however. */
+async function auditKeys(ctx: Context, { inventory }: Secrets): Promise<void> {
+  const known = await ctx.find(sql<{ bears: string }>`select bears from platform.rekeyed where name = 'keys' for update`)
+  if (known?.bears === inventory) return
+  await ctx.query(sql`
+    insert into platform.rekeyed (name, bears, done) values ('keys', ${inventory}, true) on conflict (name) do update set bears = excluded.bears`)
+  if (known !== undefined) ctx.audit({ operation: 'platform.keysChanged', county: '000000', subjectId: null, rows: 0 })
+}
+
+/** How far each column is stands in the database, so that a look costs nothing while no key has changed. */
+export const rekeying = (secrets: Secrets, tables: readonly Placement[]): Job => ({
+  name: 'platform.rekey',
+  cron: '*/5 * * * *',
+  async work(ctx) {
+    const bears = `${secrets.numbers.seal}/${secrets.numbers.find}`
+    await auditKeys(ctx, secrets)
+    for (const one of columnsOf(tables)) {
+      const known = await ctx.find(sql<Progress>`select bears, after, done from platform.rekeyed where name = ${nameOf(one)} for update`)
+      if (known?.bears === bears && known.done) continue
+      const { after, done } = await renew(ctx, secrets, one, known?.bears === bears ? known.after : null)
+      await ctx.query(sql`
+        insert into platform.rekeyed (name, bears, after, done) values (${nameOf(one)}, ${bears}, ${after}::text[], ${done})
+        on conflict (name) do update set bears = excluded.bears, after = excluded.after, done = excluded.done`)
+      return 'again'
+    }
+  },
+})

@@ -1,0 +1,378 @@
+/**
+ * Projections read the events in commit order and keep something computed from them.
+ *
+ * Order. Positions are handed out before commit, so a tail by position alone would skip a slow transaction. Events are read
+ * by (transaction, position) and only those whose transaction is older than every open one (`pg_snapshot_xmin`): whatever
+ * commits later sorts later, and nothing is passed.
+ *
+ * The price. Any transaction of the whole server that has written and not ended, in whatever database, holds the tail back until
+ * it ends; one that only reads holds nothing back. So jobs write in short transactions, our connections are ended after 60 s of
+ * idling inside one, and the lag is a metric (docs/operations.md).
+ *
+ * Each step reads the cursor `for update`, applies the events and moves the cursor in one transaction: an event counts once,
+ * whichever worker runs it and wherever the process is killed.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Logger } from 'pino'
+import { cut } from '#contract/characters'
+import { type Context, onCommit, type Pause } from '../db/context.ts'
+import { transact } from '../db/transact.ts'
+import { type Pool, type RawBuilder, sql } from '../db/database.ts'
+import { summaryOf } from '../runtime/log.ts'
+import type { Metrics } from '../load/metrics.ts'
+import type { RightOfWay } from '../load/lowPriority.ts'
+
+export interface Event {
+  county: string
+  id: string
+  type: string
+  nodeId: string
+  path: string
+  subjectId: string
+  accountId: string | null
+  data: Record<string, unknown>
+  at: string
+}
+
+export interface Projection {
+  name: string
+  /** Event types it listens to; `module.` means all that begin so. */
+  listens: readonly string[]
+  /** Applies events in order, inside the transaction that moves the cursor, after it was moved. */
+  apply(ctx: Context, events: Event[]): Promise<void>
+  /** Empties what it keeps, so that reading from the beginning rebuilds it. */
+  reset(ctx: Context): Promise<void>
+  /** `reset` fills it again from the records as they stand; then no event need be read twice. */
+  refills?: true
+}
+
+/** Events looked at in one step at most, and those of them that are handed over. */
+const mostSeen = 4000
+const most = 2000
+const idleMilliseconds = 100
+/** After a step the next events gather for so long: under load a step a commit would cost more than the writes themselves. */
+const gatherMilliseconds = 250
+/** After a slow step they gather four times as long as it took, up to this: much of what a step costs is the same for ten events as for a hundred. */
+const mostGatherMilliseconds = 750
+const failureMilliseconds = 2000
+
+type Row = Event & { transaction: string; position: number }
+
+/** SQL: events after the cursor, which is at the beginning until the first step. Sub-selects, so that the index finds the place. */
+const unread = (name: string) => sql<boolean>`
+  (e.transaction, e.position) > (
+    coalesce((select p.transaction from platform.projection p where p.name = ${name}), '0'),
+    coalesce((select p.position from platform.projection p where p.name = ${name}), 0))`
+
+/** Patterns of the types whose beginning is listened to; a full type matches itself. */
+const prefixesOf = ({ listens }: Projection) => listens.filter((type) => type.endsWith('.')).map((type) => `${type}%`)
+
+/**
+ * Those of the projections that have something to read. Asked first, since only a question costs no transaction number and no lock; and for
+ * all at once, since a question costs more than its answer. In order and not by `exists`: to the planner the first event after the cursor is
+ * as likely anywhere, and it would look for it from the beginning of the table.
+ * @param evenHeld also what an open transaction still holds back
+ */
+const withNews = (names: readonly string[], evenHeld = false) => sql<{ name: string }>`
+  select n.name from unnest(${names}::text[]) as n (name) left join platform.projection p on p.name = n.name
+  where (
+    select true from platform.event e
+    where (e.transaction, e.position) > (coalesce(p.transaction, '0'), coalesce(p.position, 0))
+      ${evenHeld ? sql`` : sql`and e.transaction < pg_snapshot_xmin(pg_current_snapshot())`}
+    order by e.transaction, e.position limit 1)`
+
+/**
+ * Moves those of the projections past the next events that listen to none of them. Most listen to none of what keeps a house busy, and a step of
+ * its own for each cost more than the writes themselves. What is being stepped or held is left alone. @returns their names
+ */
+function passOver(projections: readonly Projection[]) {
+  const listened = projections.flatMap(({ name, listens }) => listens.map((type) => ({ name, type })))
+  const first = (column: string) => sql`(select ${sql.ref(column)} from own order by transaction, position limit 1)`
+  return sql<{ name: string }>`
+    with own as (select name, transaction, position from platform.projection where name = any(${projections.map(({ name }) => name)}::text[]) for update skip locked),
+    latest as (
+      select distinct on (type) * from (
+        select type, transaction, position from platform.event
+        where (transaction, position) > (${first('transaction')}, ${first('position')}) and transaction < pg_snapshot_xmin(pg_current_snapshot())
+        order by transaction, position limit ${mostSeen}) e
+      order by type, transaction desc, position desc)
+    update platform.projection p set transaction = last.transaction, position = last.position, moved_at = platform.now()
+    from own, (select * from latest order by transaction desc, position desc limit 1) last
+    where p.name = own.name and (own.transaction, own.position) < (last.transaction, last.position) and not exists (
+      select from latest e join unnest(${listened.map(({ name }) => name)}::text[], ${listened.map(({ type }) => type)}::text[]) as l (name, type)
+        on e.type = l.type or (l.type like '%.' and starts_with(e.type, l.type))
+      where l.name = own.name and (e.transaction, e.position) > (own.transaction, own.position))
+    returning p.name`
+}
+
+const among = <T extends { name: string }>(all: readonly T[], rows: readonly { name: string }[]): T[] =>
+  all.filter((one) => rows.some(({ name }) => name === one.name))
+
+/** What a step did. */
+interface Step {
+  /** Events looked at: 0 when there is nothing new or another worker is at it. */
+  seen: number
+  /** Those of them that were handed over. */
+  wanted: number
+  /** As many as one step takes; there may be more. */
+  more: boolean
+}
+
+const nothing: Step = { seen: 0, wanted: 0, more: false }
+
+/** Applies one batch of events. */
+export async function step(pool: Pool, projection: Projection, pause?: Pause): Promise<Step> {
+  const work = async (ctx: Context) => {
+    if ((await ctx.query(withNews([projection.name]))).length === 0) return nothing
+    const [, cursor] = await Promise.all([
+      ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`),
+      ctx.find(sql<{ transaction: string; position: number }>`
+        select transaction::text, position from platform.projection where name = ${projection.name} for update skip locked`),
+    ])
+    if (cursor === undefined) return nothing
+    // Looked at in the index alone; read is only what it listens to.
+    const seen = await ctx.find(sql<{ transaction: string; position: number; count: number }>`
+      select transaction::text, position, n::int as count from (
+        select transaction, position, row_number() over (order by transaction, position) as n from platform.event
+        where (transaction, position) > (${cursor.transaction}::xid8, ${cursor.position}::bigint)
+          and transaction < pg_snapshot_xmin(pg_current_snapshot())
+        order by transaction, position limit ${mostSeen}) e
+      order by n desc limit 1`)
+    if (seen === undefined) return nothing
+    const wanted = await ctx.query(sql<Row>`
+      select county, id, type, node_id, path, subject_id, account_id, data, at, e.transaction::text, position
+      from platform.event e
+      where (e.transaction, e.position) > (${cursor.transaction}::xid8, ${cursor.position}::bigint)
+        and (e.transaction, e.position) <= (${seen.transaction}::xid8, ${seen.position}::bigint)
+        and (type = any(${projection.listens}::text[]) or type like any(${prefixesOf(projection)}::text[]))
+      order by e.transaction, e.position limit ${most}`)
+    // What follows from the act of somebody who has signed in gives way to nobody.
+    if (wanted.some(({ accountId }) => accountId !== null)) ctx.hurry()
+    const last = wanted[most - 1] ?? seen
+    // First the cursor, so that within `apply` unread is what comes after these events.
+    await ctx.query(sql`
+      update platform.projection set transaction = ${last.transaction}::xid8, position = ${last.position}, moved_at = platform.now(), failure = null
+      where name = ${projection.name}`)
+    if (wanted.length > 0) await projection.apply(ctx, wanted)
+    return { seen: seen.count, wanted: wanted.length, more: wanted.length === most || seen.count === mostSeen }
+  }
+  return transact(pool, work, { pause })
+}
+
+/**
+ * Applies everything that has been committed, waiting for what other transactions hold back. For tests, seeds and rebuilds.
+ * @throws Error when nothing moves for a minute
+ */
+export async function catchUp(pool: Pool, projections: readonly Projection[]): Promise<void> {
+  let until = Date.now() + 60_000
+  const ask = <T>(query: RawBuilder<T>) => transact(pool, (ctx) => ctx.get(query), { reads: true })
+  const { last } = await ask(sql<{ last: string }>`select coalesce(max(transaction), '0')::text as last from platform.event`)
+  const names = projections.map(({ name }) => name)
+  for (;;) {
+    const behind = among(projections, await transact(pool, (ctx) => ctx.query(withNews(names, true)), { reads: true }))
+    if (behind.length === 0) return
+    // What stood committed at the call is read together, not in such parts as strangers' transactions let through.
+    const { held } = await ask(sql<{ held: boolean }>`select ${last}::xid8 >= pg_snapshot_xmin(pg_current_snapshot()) as held`)
+    const passed = held ? [] : among(behind, await transact(pool, (ctx) => ctx.query(passOver(behind))))
+    let moved = passed.length > 0
+    for (const projection of held ? [] : behind) if (!passed.includes(projection) && (await step(pool, projection)).seen > 0) moved = true
+    if (moved) until = Date.now() + 60_000
+    else await sleep(10)
+    if (Date.now() > until) throw new Error('an open transaction holds the projections back')
+  }
+}
+
+/** Empties a projection and reads all events again, or fills it from the records and goes on from where it was. */
+export async function rebuild(pool: Pool, projection: Projection): Promise<void> {
+  await transact(pool, async (ctx) => {
+    await ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`)
+    await holdProjection(ctx, projection.name)
+    await projection.reset(ctx)
+    if (projection.refills === true) return
+    await ctx.query(sql`update platform.projection set transaction = '0', position = 0 where name = ${projection.name}`)
+  })
+  await catchUp(pool, [projection])
+}
+
+/** Counts everything up to the end of this transaction as read: what it writes is already in what the projections keep (seeds). */
+export async function countAsRead(ctx: Context, projections: readonly Projection[]): Promise<void> {
+  await ctx.query(sql`
+    insert into platform.projection (name, transaction, position)
+    select name, pg_current_xact_id(), 9007199254740991 from unnest(${projections.map((p) => p.name)}::text[]) as name
+    on conflict (name) do update set transaction = excluded.transaction, position = excluded.position`)
+}
+
+/** How far a projection has read. */
+interface Standing {
+  /** Seconds since the oldest event it has not read; 0 when it has read all. */
+  lag: number
+  /**
+   * While this is the same, so is whatever follows from what the projection keeps and from records whose changes it listens to. Null while events are
+   * unread: then the records may be ahead.
+   */
+  mark: string | null
+}
+
+/** Asked before what is to be remembered with the mark is read: what changes in between then belongs to the next one. */
+export async function standingOf(ctx: Context, name: string): Promise<Standing> {
+  const { seconds, mark } = await ctx.get(sql<{ seconds: number | null; mark: string | null }>`
+    select (select extract(epoch from platform.moment() - e.at)::float8 from platform.event e
+        where ${unread(name)} order by e.transaction, e.position limit 1) as seconds,
+      (select concat_ws(' ', p.transaction, p.position, p.moved_at) from platform.projection p where p.name = ${name}) as mark`)
+  return { lag: Math.max(0, seconds ?? 0), mark: seconds === null ? mark : null }
+}
+
+/** Seconds that a projection is behind, asked in a transaction of its own. */
+export const lag = async (pool: Pool, name: string): Promise<number> =>
+  (await transact(pool, (ctx) => standingOf(ctx, name), { reads: true })).lag
+
+/**
+ * Waits for a running step to end and keeps the projection still until this transaction ends, so that what it keeps can be repaired. Its mark moves:
+ * what was remembered before is not right any more.
+ */
+export async function holdProjection(ctx: Context, name: string): Promise<void> {
+  await ctx.query(sql`update platform.projection set moved_at = platform.now() where name = ${name}`)
+}
+
+/**
+ * SQL: events of one type that the projection has not read yet, those of open transactions that are visible to it too. Records less what is
+ * unread are the records as the projection has read them.
+ */
+export const unreadOf = (name: string, type: string): RawBuilder<unknown> => sql`
+  select e.* from (select * from platform.event e where ${unread(name)} order by e.transaction, e.position limit 9007199254740991) e
+  where e.type = ${type}`
+
+/** Events the projection has not read yet, oldest first. @param limit events at most */
+export function unreadEvents(ctx: Context, name: string, limit: number): Promise<Pick<Event, 'type' | 'nodeId' | 'subjectId' | 'data'>[]> {
+  return ctx.query(sql<Pick<Event, 'type' | 'nodeId' | 'subjectId' | 'data'>>`
+    select e.type, e.node_id, e.subject_id, e.data from platform.event e
+    where ${unread(name)} order by e.transaction, e.position limit ${limit}`)
+}
+
+/** Keeps all projections moving until stopped: at once after a commit in this process, otherwise every 100 ms. */
+export function runProjections(
+  pool: Pool,
+  projections: readonly Projection[],
+  log: Logger,
+  metrics: Metrics,
+  way?: RightOfWay,
+): { stop(): Promise<void> } {
+  const keepers = projections.map((projection) => new Keeper(pool, projection, log, way))
+  const rest = new Rest()
+  const unsubscribe = onCommit(() => rest.end())
+  const measure = async (name: string) => metrics.lag(name, await lag(pool, name))
+  const clock = setInterval(() => {
+    for (const { name } of projections) void measure(name).catch(() => {})
+  }, 5000)
+  /** @returns whether any had news */
+  const wake = async (idle: readonly Keeper[]) => {
+    const news = among(idle, await transact(pool, (ctx) => ctx.query(withNews(idle.map(({ name }) => name))), { reads: true }))
+    if (news.length === 0) return false
+    const passed = among(news, await transact(pool, (ctx) => ctx.query(passOver(news.map(({ projection }) => projection)))))
+    for (const keeper of news) if (!passed.includes(keeper)) keeper.wake()
+    return true
+  }
+  let stopped = false
+  const look = async () => {
+    while (!stopped) {
+      // Begun first, so that a commit during the question is asked about as well.
+      const rested = rest.begin(idleMilliseconds)
+      const idle = keepers.filter((keeper) => keeper.idle)
+      // When the database does not answer, each finds out for itself and says so.
+      const hadNews = idle.length > 0 && (await wake(idle).catch(() => idle.forEach((keeper) => keeper.wake())))
+      if (hadNews === true) await sleep(gatherMilliseconds)
+      await rested
+    }
+  }
+  const looking = look()
+  return {
+    async stop() {
+      stopped = true
+      unsubscribe()
+      clearInterval(clock)
+      rest.end()
+      await Promise.all([looking, ...keepers.map((keeper) => keeper.stop())])
+    },
+  }
+}
+
+/** A pause that can be ended. */
+class Rest {
+  end = () => {}
+
+  /** @param milliseconds at most; without them until it is ended */
+  begin(milliseconds?: number): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = milliseconds === undefined ? undefined : setTimeout(resolve, milliseconds)
+      this.end = () => {
+        clearTimeout(timer)
+        resolve()
+      }
+    })
+  }
+}
+
+/** Keeps one projection moving, beside the others, so that a slow or a broken one holds up only itself. */
+class Keeper {
+  /** It has read everything it listens to, and waits to be woken. */
+  idle = false
+  readonly projection: Projection
+  readonly #pool: Pool
+  readonly #log: Logger
+  readonly #way: RightOfWay | undefined
+  readonly #rest = new Rest()
+  readonly #running: Promise<void>
+  #stopped = false
+
+  constructor(pool: Pool, projection: Projection, log: Logger, way?: RightOfWay) {
+    this.#pool = pool
+    this.projection = projection
+    this.#log = log
+    this.#way = way
+    this.#running = this.#run()
+  }
+
+  get name(): string {
+    return this.projection.name
+  }
+
+  wake(): void {
+    this.#rest.end()
+  }
+
+  stop(): Promise<void> {
+    this.#stopped = true
+    this.wake()
+    return this.#running
+  }
+
+  async #run(): Promise<void> {
+    while (!this.#stopped) {
+      try {
+        const began = performance.now()
+        const { wanted, more } = await step(this.#pool, this.projection, this.#way?.following())
+        if (more || this.#stopped) continue
+        this.idle = wanted === 0
+        const gather = Math.min(mostGatherMilliseconds, 4 * (performance.now() - began))
+        await this.#rest.begin(this.idle ? undefined : Math.max(gatherMilliseconds, gather))
+        this.idle = false
+      } catch (error) {
+        if (this.#stopped) return
+        this.#log.error({ projection: this.name, error }, 'projection is held up')
+        await this.#tell(error)
+        if (!this.#stopped) await this.#rest.begin(failureMilliseconds)
+      }
+    }
+  }
+
+  /** Writes down what holds it up, for the operator; without the values that PostgreSQL quotes. */
+  async #tell(error: unknown): Promise<void> {
+    const failure = cut(summaryOf(error), 400)
+    const write = sql`update platform.projection set failure = ${failure} where name = ${this.name}`
+    try {
+      await transact(this.#pool, (ctx) => ctx.query(write))
+    } catch {
+      // The database is away; the log has said it already.
+    }
+  }
+}

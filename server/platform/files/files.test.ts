@@ -1,0 +1,248 @@
+/** Files: what they are is read from their bytes, pictures lose what they know of place and device, and nothing is kept twice. */
+import { createHash, randomUUID } from 'node:crypto'
+import { readdir, stat, utimes } from 'node:fs/promises'
+import { join, relative } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import sharp from 'sharp'
+import { getFile, putFile } from '#contract/portal/files'
+import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { sql, strangers } from '#platform'
+import { recorded, taggedMp3, tone } from '../../test/sound.ts'
+
+let home: OpenTestHouse
+let person: Person
+
+beforeAll(async () => {
+  home = await openTestHouse()
+  person = await home.signIn('MEMBER', '甲村党支部')
+})
+
+afterAll(() => home.close())
+
+const put = (bytes: Buffer, name = 'a.jpg', fileId: string = randomUUID(), by = person) =>
+  by.ask(putFile, { params: { fileId }, query: { name }, body: bytes })
+const read = async (fileId: string, by = person): Promise<Buffer> => (await by.ask(getFile, { params: { fileId } })).body as Buffer
+const picture = (width = 40, height = 20) => sharp({ create: { width, height, channels: 3, background: '#c33' } })
+const idOf = (answer: { body: unknown }) => (answer.body as { id: string }).id
+
+/** A photo that knows where, by whom and with what it was taken. */
+const photo = () =>
+  picture()
+    .jpeg()
+    .withExif({
+      IFD0: { Make: 'SecretPhone', Artist: 'Zhang San' },
+      IFD3: { GPSLatitudeRef: 'N', GPSLatitude: '22/1 46/1 0/1', GPSLongitudeRef: 'E', GPSLongitude: '103/1 13/1 0/1' },
+    })
+    .toBuffer()
+
+describe('a picture', () => {
+  test('loses place, device and name', async () => {
+    const sent = await photo()
+    expect(sent.toString('latin1')).toContain('SecretPhone')
+    const answer = await put(sent)
+    expect(answer).toMatchObject({ status: 200, body: { mediaType: 'image/jpeg', name: 'a.jpg' } })
+    const kept = await read(idOf(answer))
+    const { exif, xmp, iptc, icc } = await sharp(kept).metadata()
+    expect({ exif, xmp, iptc, icc }).toEqual({ exif: undefined, xmp: undefined, iptc: undefined, icc: undefined })
+    for (const secret of ['SecretPhone', 'Zhang San', 'Exif']) expect(kept.toString('latin1')).not.toContain(secret)
+  })
+
+  test('that lies on its side is stood upright', async () => {
+    const sent = await picture().jpeg().withMetadata({ orientation: 6 }).toBuffer()
+    const { width, height, orientation } = await sharp(await read(idOf(await put(sent)))).metadata()
+    expect({ width, height, orientation }).toEqual({ width: 20, height: 40, orientation: undefined })
+  })
+
+  test.each([
+    ['png', 'image/png'],
+    ['webp', 'image/webp'],
+  ] as const)('may be %s, whatever it is called', async (format, mediaType) => {
+    expect(await put(await picture().toFormat(format).toBuffer(), '文件.exe')).toMatchObject({
+      status: 200,
+      body: { mediaType, name: '文件.exe' },
+    })
+  })
+
+  test('that is broken or cut short is refused with what to do', async () => {
+    const whole = await picture(400, 400).jpeg().toBuffer()
+    for (const bytes of [
+      whole.subarray(0, whole.length / 2),
+      Buffer.concat([whole.subarray(0, 20), Buffer.alloc(500)]),
+      whole.subarray(0, 3),
+    ]) {
+      expect(await put(bytes)).toMatchObject({ status: 400, body: { code: 'FILE_NOT_READABLE', detail: expect.stringContaining('重拍') } })
+    }
+  })
+
+  test('that hides something behind its end loses it', async () => {
+    const polyglot = Buffer.concat([await picture().png().toBuffer(), Buffer.from('PK\u0003\u0004<script>alert(1)</script>')])
+    const kept = await read(idOf(await put(polyglot, 'a.png')))
+    expect(kept.toString('latin1')).not.toContain('script')
+  })
+
+  test('of more points than memory allows is refused before it is unpacked', async () => {
+    const bomb = await sharp({ create: { width: 8000, height: 8000, channels: 3, background: '#000' } })
+      .png()
+      .toBuffer()
+    expect(bomb.length).toBeLessThan(1_000_000)
+    expect(await put(bomb)).toMatchObject({ status: 400, body: { code: 'FILE_NOT_READABLE' } })
+  })
+})
+
+describe('a recording', () => {
+  const place = '+22.7700+103.2100/'
+  test.each([
+    ['MP3', 'audio/mpeg', () => taggedMp3(place)],
+    ['MP4', 'audio/mp4', () => recorded('mp4', place)],
+    ['MOV', 'audio/mp4', () => recorded('mov', place)],
+    ['WebM', 'audio/webm', () => recorded('webm', place)],
+    ['Ogg', 'audio/ogg', () => recorded('ogg', place)],
+    ['WAV', 'audio/wav', () => Buffer.concat([tone(800), Buffer.from(`LIST\x1e\0\0\0INFOICMT\x12\0\0\0${place}`)])],
+  ])('as %s is kept without the place where it was made', async (_what, mediaType, make) => {
+    const sent = await make()
+    expect(sent.includes(place)).toBe(true)
+    const answer = await put(sent, '录音')
+    expect(answer).toMatchObject({ status: 200, body: { mediaType } })
+    const kept = await read(idOf(answer))
+    expect(kept.includes(place)).toBe(false)
+    expect(kept.length).toBeGreaterThan(700)
+  })
+
+  test('cut short is refused with what to do', async () => {
+    const half = (await recorded('mov', place)).subarray(0, 60)
+    expect(await put(half)).toMatchObject({ status: expect.any(Number), body: { detail: expect.stringMatching(/重新选择|MP4/) } })
+    expect((await put(half)).status).toBeGreaterThan(399)
+  })
+})
+
+test.each(['heic', 'heix', 'mif1', 'avif'])('a photo in a box (%s) is no video: the refusal says how to get a JPG', async (brand) => {
+  const sent = Buffer.concat([Buffer.from(`\0\0\0\x18ftyp${brand}`, 'latin1'), Buffer.alloc(2000)])
+  expect(await put(sent, '合影.heic')).toMatchObject({
+    status: 415,
+    body: { code: 'FILE_TYPE_REFUSED', detail: expect.stringContaining('文件传输助手') },
+  })
+})
+
+describe('a file', () => {
+  test.each([
+    ['HTML', '<!doctype html><script>alert(1)</script>'],
+    ['SVG', '<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>'],
+    ['a program', 'MZ\u0090\u0000'],
+    ['an archive', 'PK\u0003\u0004'],
+    ['a GIF', 'GIF89a'],
+    ['HTML called a picture', '<html>'],
+    ['one byte', 'x'],
+  ])('that is %s is refused, whatever it is called', async (_what, content) => {
+    expect(await put(Buffer.from(content, 'latin1'), 'photo.jpg')).toMatchObject({ status: 415, body: { code: 'FILE_TYPE_REFUSED' } })
+  })
+
+  test('that is empty, or sent as JSON, is refused', async () => {
+    expect(await put(Buffer.alloc(0))).toMatchObject({ status: 400, body: { code: 'INVALID' } })
+    const answer = await person.ask(putFile, { params: { fileId: randomUUID() }, query: { name: 'a' }, body: { a: 1 } as never })
+    expect(answer).toMatchObject({ status: 415, body: { code: 'BODY_TYPE' } })
+  })
+
+  test('of more than 20 MB is refused', async () => {
+    expect(await put(Buffer.alloc(20 * 1024 * 1024 + 1, 0xff))).toMatchObject({ status: 413, body: { code: 'TOO_LARGE' } })
+  })
+
+  test('that is PDF is kept as it is', async () => {
+    const pdf = Buffer.from('%PDF-1.7\n%âãÏÓ\n1 0 obj\n<<>>\nendobj\n%%EOF')
+    const answer = await put(pdf, '决议.pdf')
+    expect(answer).toMatchObject({
+      status: 200,
+      body: { mediaType: 'application/pdf', sha256: createHash('sha256').update(pdf).digest('hex') },
+    })
+    expect((await read(idOf(answer))).equals(pdf)).toBe(true)
+  })
+
+  test('sent twice, or twice at once, is the same file once', async () => {
+    const bytes = await photo()
+    const fileId = randomUUID()
+    const answers = await Promise.all([put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId)])
+    expect(answers.map((answer) => answer.status)).toEqual([200, 200, 200])
+    expect(new Set(answers.map((answer) => JSON.stringify(answer.body))).size).toBe(1)
+    const files = await home.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))
+    expect(files).toHaveLength(1)
+  })
+
+  test('with an id of another file is refused; the same bytes under another id are kept once', async () => {
+    const bytes = await picture(33, 44).png().toBuffer()
+    const first = await put(bytes)
+    expect(await put(await picture(1, 1).png().toBuffer(), 'b.png', idOf(first))).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
+    const second = await put(bytes)
+    const blobs = await home.inside((ctx) =>
+      ctx.query(sql`select distinct sha256 from platform.file where id = any(${[idOf(first), idOf(second)]}::uuid[])`),
+    )
+    expect(blobs).toHaveLength(1)
+  })
+
+  test('belongs to who sent it: to others it does not exist', async () => {
+    const answer = await put(await picture().png().toBuffer())
+    const other = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const [theirs, nobodys] = [
+      await other.refusal(getFile, { params: { fileId: idOf(answer) } }),
+      await other.refusal(getFile, { params: { fileId: randomUUID() } }),
+    ]
+    expect(theirs).toEqual(nobodys)
+    expect(theirs).toMatchObject({ status: 404 })
+    expect(await put(await picture().png().toBuffer(), 'a', idOf(answer), other)).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
+  })
+
+  test('beyond the space of an account is refused', async () => {
+    const full = await home.signIn('MEMBER', '甲村党支部')
+    const first = await put(await picture().png().toBuffer(), 'a', randomUUID(), full)
+    await home.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${2 * 1024 ** 3} where id = ${idOf(first)}`))
+    expect(await put(await picture().png().toBuffer(), 'b', randomUUID(), full)).toMatchObject({ body: { code: 'QUOTA_FULL' } })
+  })
+
+  test('is served so that no browser takes it for a page', async () => {
+    const answer = await put(await picture().png().toBuffer())
+    const { headers } = await home.house.app.inject({ url: `/api/files/${idOf(answer)}/content`, headers: person.headers })
+    expect(headers).toMatchObject({ 'content-type': 'image/png', 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' })
+    expect(headers['content-security-policy']).toContain("default-src 'none'")
+  })
+})
+
+test('what strangers send lies apart, counts against all of them together, and takes no space from anybody else', async () => {
+  const { files } = home.house.services
+  const keep = async (fileId: string, side: number) => {
+    const prepared = await files.prepare(await picture(side, side).png().toBuffer(), strangers)
+    return home.inside((ctx) => files.put(ctx, fileId, 'a.png', prepared, strangers))
+  }
+  const fileId = randomUUID()
+  await keep(fileId, 5)
+  const { path } = await home.inside((ctx) => files.openHeld(ctx, fileId))
+  expect(relative(home.dataDir, path)).toMatch(/^files.strangers/)
+  expect((await stat(path)).size).toBeGreaterThan(0)
+  await home.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${20 * 1024 ** 3} where id = ${fileId}`))
+  await expect(keep(randomUUID(), 6)).rejects.toThrow('QUOTA_FULL')
+  expect(await put(await picture(7, 7).png().toBuffer())).toMatchObject({ status: 200 })
+})
+
+test('what was sent and then refused is gone from the disk after a day; what is kept stays', async () => {
+  const { files } = home.house.services
+  const bytes = await picture(51, 52).png().toBuffer()
+  const kept = await put(bytes)
+  const { path } = await home.inside((ctx) => files.openHeld(ctx, idOf(kept)))
+  const refused = await picture(53, 54).png().toBuffer()
+  expect(await put(refused, 'b.png', idOf(kept))).toMatchObject({ status: 409 })
+  // On disk already, though no record names it: sent by somebody whose request broke off.
+  const { sha256 } = await files.prepare(refused)
+  const beside = join(home.dataDir, 'files', sha256.slice(0, 2), sha256)
+  const sweep = () => files.sweep((work) => home.inside(work))
+  // The file system stamps files with the real time, also when the test's clock is shifted.
+  for (const folderEntry of await readdir(join(home.dataDir, 'files'), { recursive: true }))
+    await utimes(join(home.dataDir, 'files', folderEntry), new Date(), new Date())
+  await sweep()
+  expect((await stat(beside)).size).toBeGreaterThan(0)
+  const yesterday = new Date(Date.now() - 25 * 3_600_000)
+  for (const old of [path, beside]) await utimes(old, yesterday, yesterday)
+  // The same bytes come again: the file is from today.
+  await files.prepare(refused)
+  expect(await sweep()).toBe(0)
+  await utimes(beside, yesterday, yesterday)
+  expect(await sweep()).toBe(1)
+  await expect(stat(beside)).rejects.toThrow('ENOENT')
+  expect((await stat(path)).size).toBeGreaterThan(0)
+})

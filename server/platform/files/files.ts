@@ -1,0 +1,361 @@
+/** Files: content-addressed on disk, type sniffed from the bytes; pictures, sound and video are written anew without place, device and person. */
+import { createHash, randomUUID } from 'node:crypto'
+import { createWriteStream } from 'node:fs'
+import { mkdir, open, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { type Readable, Transform } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import sharp from 'sharp'
+import type { Context } from '../db/context.ts'
+import { outsideTransactions } from '../db/transact.ts'
+import { type RawBuilder, sql } from '../db/database.ts'
+import { cannot, DomainError, wrong } from '../runtime/errors.ts'
+import type { Within } from '../operations/handle.ts'
+import type { KeptFile } from '../operations/ranges.ts'
+import type { Rewritten } from './mediaMetadata.ts'
+import { Thread } from '../load/workerThread.ts'
+
+// Only what is accepted can be decoded at all, whatever a file pretends to be.
+sharp.block({ operation: ['VipsForeignLoad'] })
+sharp.unblock({ operation: ['VipsForeignLoadJpeg', 'VipsForeignLoadPng', 'VipsForeignLoadWebp'] })
+
+/** Whose is what comes from people who have not signed in: a folder and a space of their own, so that they never fill those of others. */
+export const strangers = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
+/** Whose it is once a record holds it: it stays in their folder, and no longer takes their space. */
+export const ofRecords = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
+/** Bytes one account may keep, and all strangers together. */
+const quotaOf = (accountId: string): number => (accountId === strangers ? 20 : 2) * 1024 ** 3
+const mostPixels = 50_000_000
+/** Of strangers, who all stand in one line: only a JPEG is made smaller while it is read. */
+const mostOtherPixels = 4_000_000
+/** Longest edge of a picture that is kept, in points: a page of text can be read, and a large one is done in a second. */
+const longestEdge = 3200
+/** Nobody else on the machine reads what people have sent. */
+const forOwner = { recursive: true, mode: 0o700 } as const
+/** Owner of what nobody sent. */
+const theHouse = '00000000-0000-0000-0000-000000000000'
+
+export interface StoredFile {
+  id: string
+  name: string
+  mediaType: string
+  bytes: number
+  sha256: string
+}
+
+/** A file the house is about to make. */
+export type MadeFile = Pick<StoredFile, 'id' | 'name' | 'mediaType'>
+
+/** Sound and video are written anew beside everything else. */
+const rewriting = new Thread<Uint8Array, Rewritten>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
+
+/** Photos in a box like that of a video: HEIC of iPhones and some others, AVIF. */
+const photosInBoxes = new Set(['heic', 'heix', 'heim', 'heis', 'hevc', 'hevx', 'mif1', 'msf1', 'avif', 'avis'])
+
+/** What the first bytes say the file is; the name and the sender's word do not count. Whatever is none of these may be a recording. */
+function sniff(bytes: Buffer): string | undefined {
+  const head = bytes.toString('latin1', 0, 12)
+  if (head.startsWith('\xff\xd8\xff')) return 'image/jpeg'
+  if (head.startsWith('\x89PNG\r\n\x1a\n')) return 'image/png'
+  if (head.startsWith('RIFF') && head.endsWith('WEBP')) return 'image/webp'
+  if (head.startsWith('%PDF-')) return 'application/pdf'
+  if (head.slice(4, 8) === 'ftyp' && photosInBoxes.has(head.slice(8))) throw refusePhoto()
+  return undefined
+}
+
+const refusePhoto = () =>
+  new DomainError('FILE_TYPE_REFUSED', {
+    status: 415,
+    sentence: {
+      zh: '这是 HEIC 格式的照片，很多手机和电脑打不开。请用微信把它发给“文件传输助手”，保存收到的那张，再来上传。以后拍照前，可在苹果手机“设置—相机—格式”里选“兼容性最佳”。',
+      en: 'This photo is in the format HEIC, which many phones and computers cannot open. Save or export it as JPG and choose that. For later photos, choose “Most Compatible” in Settings, Camera, Formats of the iPhone.',
+    },
+  })
+
+/** A PDF is kept as it came, with its author; in a video nothing can be covered. */
+const refuseOfStrangers = () =>
+  new DomainError('FILE_TYPE_REFUSED', {
+    status: 415,
+    sentence: { zh: '这里只收照片和录音。', en: 'Only photos and voice notes are taken here.' },
+  })
+
+const refuseType = () =>
+  new DomainError('FILE_TYPE_REFUSED', {
+    status: 415,
+    sentence: {
+      zh: '这种文件不能上传。请用 JPG、PNG、WebP 图片，PDF，MP3、M4A、WAV 音频或 MP4 视频。',
+      en: 'This kind of file is not accepted. Use a JPG, PNG or WebP picture, a PDF, MP3, M4A or WAV sound, or MP4 video.',
+    },
+  })
+
+/** Sound or video without what it knows of place, device and person. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
+async function rewrite(sent: Buffer): Promise<{ mediaType: string; content: Buffer }> {
+  const rewritten = await rewriting.ask(sent)
+  if (rewritten === 'FORMAT') throw refuseType()
+  if (rewritten !== 'BROKEN') return { ...rewritten, content: Buffer.from(rewritten.content.buffer) }
+  throw new DomainError('FILE_NOT_READABLE', {
+    status: 400,
+    sentence: {
+      zh: '音频或视频打不开，可能没有传完整。请重新选择或重录。',
+      en: 'The recording cannot be opened; it may be incomplete. Choose it again or make another.',
+    },
+  })
+}
+
+/** Re-encodes a picture: upright, not larger than needed, without EXIF, place or thumbnail. @throws DomainError FILE_NOT_READABLE */
+async function reencode(bytes: Buffer, mediaType: string, edge = longestEdge, pixels = mostPixels): Promise<Buffer> {
+  try {
+    const image = sharp(bytes, { limitInputPixels: pixels, failOn: 'error' })
+      .autoOrient()
+      .resize({ width: edge, height: edge, fit: 'inside', withoutEnlargement: true })
+      .timeout({ seconds: 10 })
+    if (mediaType === 'image/png') return await image.png().toBuffer()
+    if (mediaType === 'image/webp') return await image.webp({ quality: 85 }).toBuffer()
+    return await image.flatten({ background: '#fff' }).jpeg({ quality: 85 }).toBuffer()
+  } catch (error) {
+    if (String(error).includes('pixel limit'))
+      throw new DomainError('FILE_NOT_READABLE', {
+        status: 400,
+        sentence: { zh: '图片太大，请缩小或存成 JPG 再传。', en: 'The picture is too large; make it smaller or save it as JPG.' },
+      })
+    throw new DomainError('FILE_NOT_READABLE', {
+      status: 400,
+      sentence: {
+        zh: '图片打不开，可能没有传完整。请重新选择或重拍。',
+        en: 'The picture cannot be opened; it may be incomplete. Choose it again or take another.',
+      },
+    })
+  }
+}
+
+/** What a file is, and what of it is kept. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
+async function keepable(sent: Buffer, isOfStranger: boolean): Promise<{ mediaType: string; content: Buffer }> {
+  const mediaType = sniff(sent)
+  if (mediaType === undefined) return rewrite(sent)
+  // A small PNG can become a very large one.
+  if (isOfStranger && mediaType.startsWith('image/'))
+    return {
+      mediaType: 'image/jpeg',
+      content: await reencode(sent, 'image/jpeg', longestEdge / 2, mediaType === 'image/jpeg' ? mostPixels : mostOtherPixels),
+    }
+  return { mediaType, content: mediaType.startsWith('image/') ? await reencode(sent, mediaType) : sent }
+}
+
+const [yes, no] = [() => true, () => false]
+const dayMilliseconds = 86_400_000
+
+const namesIn = (folder: string): Promise<string[]> => readdir(folder).catch(() => [])
+
+/** Which of these names are files that a record may name? */
+async function keptOf(ctx: Context, names: readonly string[]): Promise<Set<string>> {
+  const hashes = names.filter((name) => /^[0-9a-f]{64}$/.test(name)).map((name) => Buffer.from(name, 'hex'))
+  const rows = await ctx.query(sql<{ name: string }>`
+    select encode(sha256, 'hex') as name from platform.blob where sha256 = any(${hashes}::bytea[])`)
+  return new Set(rows.map(({ name }) => name))
+}
+
+/** Taken aside before it is judged: whoever sends the same bytes at this moment writes them anew. */
+async function removeOld(path: string): Promise<boolean> {
+  const aside = `${path}.swept`
+  if (!(await rename(path, aside).then(yes, no))) return false
+  const { mtimeMs } = await stat(aside)
+  const isOld = Date.now() - mtimeMs > dayMilliseconds
+  await (isOld ? rm(aside) : rename(aside, path))
+  return isOld
+}
+
+/** A file as it was sent, judged and on disk; no record names it yet. */
+export interface Prepared {
+  mediaType: string
+  bytes: number
+  sha256: string
+  source: Buffer
+}
+
+export class Files {
+  readonly #folder: string
+
+  constructor(folder: string) {
+    this.#folder = folder
+  }
+
+  #path(sha256: string, accountId: string): string {
+    return join(this.#folder, ...([strangers, ofRecords].includes(accountId) ? ['strangers'] : []), sha256.slice(0, 2), sha256)
+  }
+
+  /**
+   * Judges what was sent and puts it on disk, outside any transaction.
+   * @param accountId whose it will be; only `strangers` makes a difference
+   * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE
+   */
+  async prepare(sent: Buffer, accountId = theHouse): Promise<Prepared> {
+    outsideTransactions('a file')
+    const { mediaType, content } = await keepable(sent, accountId === strangers)
+    if (accountId === strangers && !/^(image|audio)\//.test(mediaType)) throw refuseOfStrangers()
+    const sha256 = createHash('sha256').update(content).digest('hex')
+    await this.#store(this.#path(sha256, accountId), content)
+    return { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(sent).digest() }
+  }
+
+  /**
+   * Is there room for so much more, and is the id free or this very file's? Asked before the slow work, and again after it.
+   * @returns the file when it is there already @throws DomainError QUOTA_FULL, ID_TAKEN
+   */
+  async find(
+    ctx: Context,
+    id: string,
+    sent: { source: Buffer; bytes: number },
+    accountId = ctx.account.id,
+  ): Promise<StoredFile | undefined> {
+    const before = await ctx.find(sql<StoredFile & { accountId: string; source: Buffer }>`
+      select id, name, media_type, bytes, encode(sha256, 'hex') as sha256, account_id, source_sha256 as source
+      from platform.file where id = ${id}`)
+    if (before !== undefined) {
+      if (before.accountId !== accountId || !before.source.equals(sent.source)) throw new DomainError('ID_TAKEN')
+      return { id, name: before.name, mediaType: before.mediaType, bytes: before.bytes, sha256: before.sha256 }
+    }
+    const { used } = await ctx.get(
+      sql<{
+        used: number
+      }>`select coalesce(sum(bytes), 0)::bigint as used from platform.file where account_id = ${accountId} and not of_office`,
+    )
+    if (used + sent.bytes <= quotaOf(accountId)) return undefined
+    throw cannot('QUOTA_FULL', '您的文件空间已满，请先删除不用的文件。', 'Your file space is full; delete what you no longer need.')
+  }
+
+  /**
+   * Keeps a prepared file. The same id with the same bytes again is the same file.
+   * @param accountId whose it is: the caller's, or for the demo somebody's
+   * @throws DomainError QUOTA_FULL, ID_TAKEN
+   */
+  async put(ctx: Context, id: string, name: string, prepared: Prepared, accountId = ctx.account.id): Promise<StoredFile> {
+    const before = await this.find(ctx, id, prepared, accountId)
+    if (before !== undefined) return before
+    const { mediaType, bytes, sha256, source } = prepared
+    await ctx.query(sql`
+      insert into platform.blob (sha256, bytes, media_type) values (decode(${sha256}, 'hex'), ${bytes}, ${mediaType}) on conflict do nothing`)
+    await ctx.query(sql`
+      insert into platform.file (id, account_id, sha256, source_sha256, name, media_type, bytes)
+      values (${id}, ${accountId}, decode(${sha256}, 'hex'), ${source}, ${name}, ${mediaType}, ${bytes})`)
+    return { id, name, mediaType, bytes, sha256 }
+  }
+
+  /**
+   * Puts a file on disk that the house itself makes, of whatever type. Written as it comes, never whole in memory, outside any transaction.
+   */
+  async make(made: MadeFile, content: Readable): Promise<StoredFile> {
+    outsideTransactions('a file')
+    await mkdir(this.#folder, forOwner)
+    const beside = join(this.#folder, `making-${made.id}`)
+    const hash = createHash('sha256')
+    const counted = new Transform({ transform: (chunk: Buffer, _encoding, done) => done(null, (hash.update(chunk), chunk)) })
+    await pipeline(content, counted, createWriteStream(beside, { flush: true, mode: 0o600 })).catch(async (error: unknown) => {
+      await rm(beside, { force: true })
+      throw error
+    })
+    const sha256 = hash.digest('hex')
+    const { size } = await stat(beside)
+    const path = this.#path(sha256, theHouse)
+    await mkdir(dirname(path), forOwner)
+    await rename(beside, path)
+    return { ...made, bytes: size, sha256 }
+  }
+
+  /** Keeps a file that the house has made; it counts against nobody's space. The same id again takes the place of the one before. */
+  async keepMade(ctx: Context, { id, name, mediaType, bytes, sha256 }: StoredFile): Promise<void> {
+    await ctx.query(sql`
+      insert into platform.blob (sha256, bytes, media_type) values (decode(${sha256}, 'hex'), ${bytes}, ${mediaType}) on conflict do nothing`)
+    await ctx.query(sql`
+      insert into platform.file (id, account_id, sha256, source_sha256, name, media_type, bytes)
+      values (${id}, ${theHouse}, decode(${sha256}, 'hex'), decode(${sha256}, 'hex'), ${name}, ${mediaType}, ${bytes})
+      on conflict (id) do update set sha256 = excluded.sha256, source_sha256 = excluded.source_sha256, name = excluded.name, bytes = excluded.bytes`)
+  }
+
+  /** A file its owner asks for. @throws DomainError NOT_FOUND */
+  open(ctx: Context, id: string): Promise<KeptFile> {
+    return this.#find(ctx, sql`id = ${id} and account_id = ${ctx.account.id}`)
+  }
+
+  /** A file some record holds, whoever sent it; that the caller may read the record is checked before. @throws DomainError NOT_FOUND */
+  openHeld(ctx: Context, id: string): Promise<KeptFile> {
+    return this.#find(ctx, sql`id = ${id}`)
+  }
+
+  async #find(ctx: Context, which: RawBuilder<unknown>): Promise<KeptFile> {
+    const { accountId, ...rest } = await ctx.get(sql<Omit<KeptFile, 'path'> & { accountId: string }>`
+      select encode(sha256, 'hex') as sha256, bytes, media_type, account_id from platform.file where ${which}`)
+    return { path: this.#path(rest.sha256, accountId), ...rest }
+  }
+
+  /**
+   * Deletes what has lain here for a day and no record names: sent and then refused, or left by a process that died.
+   * @returns how many files
+   */
+  async sweep(within: Within): Promise<number> {
+    let gone = 0
+    for (const place of ['', 'strangers'])
+      for (const part of await namesIn(join(this.#folder, place))) {
+        const path = join(this.#folder, place, part)
+        if (part.startsWith('making-') && (await removeOld(path))) gone += 1
+        if (!/^[0-9a-f]{2}$/.test(part)) continue
+        const names = await namesIn(path)
+        const kept = await within((ctx) => keptOf(ctx, names))
+        for (const name of names) if (!kept.has(name) && (await removeOld(join(path, name)))) gone += 1
+      }
+    return gone
+  }
+
+  /** Writes beside, flushes to disk, then renames: a file is there whole or not at all. One that is there is from today: it is not swept away. */
+  async #store(path: string, content: Buffer): Promise<void> {
+    const now = new Date()
+    if (await utimes(path, now, now).then(yes, no)) return
+    await mkdir(dirname(path), forOwner)
+    const beside = `${path}.${randomUUID()}`
+    const handle = await open(beside, 'wx', 0o600)
+    try {
+      await handle.writeFile(content)
+      await handle.sync()
+    } finally {
+      await handle.close()
+    }
+    await rename(beside, path)
+    // The name itself is safe only when its folder is, where the system can do that.
+    const folder = await open(dirname(path), 'r')
+    await folder.sync().catch(() => {})
+    await folder.close()
+  }
+}
+
+/**
+ * What somebody puts into a record is their own, or stands in it already.
+ * @throws DomainError INVALID naming the first file that is not, in `body.fileIds`
+ */
+export async function mustOwnFiles(ctx: Context, fileIds: readonly string[], held: readonly string[]): Promise<void> {
+  const added = fileIds.filter((id) => !held.includes(id))
+  if (added.length === 0) return
+  const own = await ctx.query(sql<{ id: string }>`
+    select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.account.id}`)
+  const missing = fileIds.findIndex((id) => added.includes(id) && !own.some((file) => file.id === id))
+  if (missing < 0) return
+  throw wrong('INVALID', `body.fileIds.${missing}`, '没有找到这个文件，请重新上传。', 'There is no such file of yours; upload it again.')
+}
+
+/** A clerk scans all day: what a record of the office has taken leaves their own space. */
+export const leaveToOffice = (ctx: Context, ids: readonly string[]): Promise<unknown> =>
+  ctx.query(sql`update platform.file set of_office = true where id = any(${ids}::uuid[]) and account_id = ${ctx.account.id}`)
+
+/** A record takes files that strangers sent; no other record can take them after it. @returns those that were there */
+export const holdStrangersFiles = async (ctx: Context, ids: readonly string[]): Promise<MadeFile[]> =>
+  ids.length === 0
+    ? []
+    : ctx.query(sql<MadeFile>`
+    update platform.file set account_id = ${ofRecords}, source_sha256 = sha256 where id = any(${ids}::uuid[]) and account_id = ${strangers}
+    returning id, name, media_type`)
+
+/** Deletes files; their bytes follow in the night, once nobody else has the same. @param which SQL: a condition on `platform.file` */
+export async function forgetFiles(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
+  const gone = await ctx.query(sql<{ sha256: Buffer }>`delete from platform.file where ${which} returning sha256`)
+  await ctx.query(sql`
+    delete from platform.blob b where b.sha256 = any(${gone.map(({ sha256 }) => sha256)}::bytea[])
+      and not exists (select from platform.file f where f.sha256 = b.sha256)`)
+}

@@ -1,0 +1,331 @@
+/**
+ * From the list of operations to routes. Nothing else registers a route, so each request goes the same way:
+ * limit → identify → validate the address → authorize → validate the body → transact → do → present.
+ * Who may not is told so before the body is judged: what an operation takes is nobody's business who may not call it.
+ */
+import { Socket } from 'node:net'
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest, type onRequestHookHandler } from 'fastify'
+import type { Logger } from 'pino'
+import { z } from 'zod'
+import { type Operation, placeOf } from '#contract/operation'
+import { deviceOf, identify, networkOf, queryOf } from './requestIdentity.ts'
+import { authorize } from '../operations/authorize.ts'
+import { Batch } from '../load/groupCommit.ts'
+import { JsonText } from '../operations/body.ts'
+import type { Caller } from '../db/caller.ts'
+import { carrier } from './response.ts'
+import { clockAhead } from '../runtime/clock.ts'
+import type { Context, Pause } from '../db/context.ts'
+import { transact, transactAgain } from '../db/transact.ts'
+import type { Pool } from '../db/database.ts'
+import { DomainError } from '../runtime/errors.ts'
+import type { Call, Handled, Limit, Within } from '../operations/handle.ts'
+import type { RememberedHierarchy } from '../db/hierarchy.ts'
+import type { Metrics } from '../load/metrics.ts'
+import { Origin } from '../runtime/origin.ts'
+import { languageOf, pathOf, present, presentOften, presentToSocket, protectiveHeaders, translate } from './errorResponse.ts'
+import type { RightOfWay } from '../load/lowPriority.ts'
+import { Room } from '../load/quota.ts'
+import type { Secrets } from '../runtime/secrets.ts'
+import type { Sessions } from '../auth/sessions.ts'
+import { openStream } from './sse.ts'
+import { attempt, Budget } from '../load/rateLimit.ts'
+import { Turns } from '../load/fairQueue.ts'
+import { judgeAddress, judgeAnswer, judgeBody } from '../operations/validate.ts'
+
+/** Of one question that anybody may ask: fewer than strangers have connections, and each network in its turn. */
+const strangersLimit: Limit = { atOnce: 3, mostWaiting: 500 }
+
+/** Connections that one person, or one network of strangers, may use at once. Their other requests wait. */
+const mostOfOne = 3
+/** Connections that only groups and the recognition of callers use. */
+const spare = 2
+/** A request that has waited so long for a connection is refused, so that the line empties while the database stands still. */
+const patienceMilliseconds = 30_000
+
+const defaultBodyLimit = 1024 * 1024
+/** Nobody without an account has more to say, unless the operation says so. */
+const strangersBodyLimit = 64 * 1024
+/**
+ * Requests in work at once, of those who have signed in and of strangers, and how many of them may be of one person or network; beyond, callers are
+ * asked to come back rather than all becoming slow.
+ */
+const mostInWork = { staff: [3000, 1000], known: [300, 20], strangers: [1500, 150] } as const
+type Side = 'staff' | 'strangers'
+/** Bytes of large bodies in memory, from before they are read until they are answered: of all, and of one person or network. */
+const mostSent = { staff: [200 * 2 ** 20, 50 * 2 ** 20], strangers: [100 * 2 ** 20, 6 * 2 ** 20] } as const
+/** A request that has not come whole by then is cut off: three megabytes over a poor line take five minutes. */
+const requestMilliseconds = 600_000
+
+/** Whoever announces a large body and then sends nothing of it for so long is cut off: it holds a place. */
+const silentMilliseconds = 20_000
+
+export interface HttpParts {
+  pool: Pool
+  /** Connections of their own for what anybody may ask: however many strangers come, those who have signed in do not wait for them. */
+  strangersPool: Pool
+  sessions: Sessions
+  secrets: Secrets
+  hierarchy: RememberedHierarchy
+  log: Logger
+  metrics: Metrics
+  rightOfWay: RightOfWay
+  /** Scheme and host people use; undefined: this machine only. */
+  publicUrl: string | undefined
+  /** Addresses of proxies in front: only they are believed when they say for whom they ask. */
+  proxies: readonly string[]
+  /** Check every answer against its schema (tests). */
+  checkAnswers: boolean
+}
+
+/** Builds the server from what the modules handle. @throws Error when an operation has no handler or two */
+export function buildHttp(parts: HttpParts, operations: readonly Operation[], handled: readonly Handled[]): FastifyInstance {
+  const { log } = parts
+  const app = fastify({
+    logger: false,
+    bodyLimit: defaultBodyLimit,
+    routerOptions: { maxParamLength: 200 },
+    forceCloseConnections: true,
+    requestTimeout: requestMilliseconds,
+    trustProxy: [...parts.proxies],
+    clientErrorHandler: presentToSocket,
+    frameworkErrors: (error, request, reply) => present(reply, translate(error), languageOf(request), log, ''),
+  })
+  // Read and judged by the operation, once it is known who asks.
+  app.removeAllContentTypeParsers()
+  app.addContentTypeParser('*', { parseAs: 'buffer' }, (_request, body, done) => done(null, body))
+  app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (_request, body: Buffer, done) =>
+    done(null, body.length === 0 ? undefined : new JsonText(body)),
+  )
+  const door: Door = {
+    ...parts,
+    origin: new Origin(app, parts.publicUrl),
+    budget: new Budget(),
+    inWork: { staff: new Room(...mostInWork.staff), known: new Room(...mostInWork.known), strangers: new Room(...mostInWork.strangers) },
+    sent: { staff: new Room(...mostSent.staff), strangers: new Room(...mostSent.strangers) },
+    turns: {
+      staff: new Turns(Math.max(1, parts.pool.size - spare), mostInWork.staff[0], mostOfOne),
+      strangers: new Turns(parts.strangersPool.size, mostInWork.strangers[0], mostOfOne),
+    },
+  }
+  const byId = new Map(handled.map((h) => [h.operation.id, h]))
+  if (byId.size !== handled.length) throw new Error('two handlers for one operation')
+  for (const operation of operations) {
+    const h = byId.get(operation.id)
+    if (h === undefined) throw new Error(`operation ${operation.id} has no handler`)
+    route(app, door, h)
+  }
+  app.setNotFoundHandler((request, reply) => present(reply, new DomainError('NOT_FOUND'), languageOf(request), log, pathOf(request)))
+  app.setErrorHandler((error, request, reply) => present(reply, translate(error), languageOf(request), log, pathOf(request)))
+  return app
+}
+
+interface Door extends HttpParts {
+  origin: Origin
+  budget: Budget
+  /** `known`: nobody has signed in yet, on a device where somebody has before. Strangers, however many come, leave them theirs. */
+  inWork: Record<keyof typeof mostInWork, Room>
+  sent: Record<Side, Room>
+  /** For the connections of each pool. */
+  turns: Record<Side, Turns>
+}
+
+const sideOf = ({ access }: Operation): Side => ('public' in access || 'secret' in access ? 'strangers' : 'staff')
+
+type Asker = Pick<Call<Operation>, 'caller' | 'network' | 'device'>
+
+/** Who takes a turn. */
+const whoOf = ({ caller, network, device }: Asker): string => caller.account?.id ?? (device.isKnown ? device.id : network)
+
+function route(app: FastifyInstance, parts: Door, handled: Handled): void {
+  const { operation } = handled
+  const side = sideOf(operation)
+  const { run, flooded } = runner(parts, handled)
+  const bodyLimit = operation.bodyLimit ?? (side === 'strangers' ? strangersBodyLimit : defaultBodyLimit)
+  app.route({
+    method: operation.method,
+    url: placeOf(operation),
+    bodyLimit,
+    onRequest: flooded === undefined ? makeRoom : [turnAway(parts, operation, flooded, bodyLimit), makeRoom],
+    // A question for the headers of a stream would never end.
+    exposeHeadRoute: handled.kind !== 'stream',
+    errorHandler: (error, request, reply) =>
+      present(reply, translate(error), languageOf(request), parts.log, pathOf(request), handled.refusal),
+    handler: async (request, reply) => {
+      const started = process.hrtime.bigint()
+      try {
+        await serve(request, reply)
+      } catch (error) {
+        present(reply, translate(error), languageOf(request), parts.log, operation.id, handled.refusal)
+      } finally {
+        parts.metrics.request(operation.id, reply.statusCode, Number(process.hrtime.bigint() - started) / 1e9)
+      }
+      return reply
+    },
+  })
+
+  async function makeRoom(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    const bytes = Math.min(bodyLimit, announced(request))
+    if (bytes <= strangersBodyLimit) return
+    // A large body is not even read from somebody who may not send it, nor from one who is still sending others.
+    const { account } = await identify(parts, operation, request, 'zh')
+    if (account === null && side === 'staff') throw new DomainError('NOT_SIGNED_IN')
+    // Sent behind another request on the same connection, which no browser does: its end would not be seen.
+    if (reply.raw.socket === null || reply.raw.destroyed) throw new DomainError('BAD_REQUEST')
+    reply.raw.once('close', parts.sent[side].take(account?.id ?? networkOf(request.ip), bytes))
+    const { socket } = request.raw
+    // A request that a test injects has none.
+    if (!(socket instanceof Socket)) return
+    const cutOff = () => socket.destroy()
+    socket.setTimeout(silentMilliseconds, cutOff)
+    request.raw.once('end', () => socket.setTimeout(0, cutOff))
+  }
+
+  async function serve(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    const language = languageOf(request)
+    sameOrigin(parts, request)
+    const caller = await identify(parts, operation, request, language)
+    const asker = { caller, network: networkOf(request.ip), device: deviceOf(parts.secrets, request) }
+    const room = side === 'strangers' && caller.account === null && asker.device.isKnown ? 'known' : side
+    const leave = parts.inWork[room].take(whoOf(asker), 1)
+    try {
+      await answer(request, reply, asker, language)
+    } finally {
+      leave()
+    }
+  }
+
+  async function answer(request: FastifyRequest, reply: FastifyReply, asker: Asker, language: 'zh' | 'en'): Promise<void> {
+    const { caller } = asker
+    if (side === 'strangers' && caller.account === null) parts.budget.take(`${operation.id} ${whoOf(asker)}`)
+    const address = judgeAddress(operation, request.params, queryOf(request), language)
+    const mayStill = (who: Caller) => authorize(operation, who, address, (id) => find(parts, whoOf({ ...asker, caller: who }), id))
+    const node = await mayStill(caller).catch((error: unknown) => refuseBeyond(parts, operation, caller, address, error))
+    const carried = carrier(parts.origin.isSecure, request, reply)
+    const call = {
+      ...address,
+      body: judgeBody(operation, request.body, language),
+      node,
+      ...asker,
+      origin: String(parts.origin),
+      answer: carried.answer,
+    } as unknown as Call<Operation>
+    if (handled.kind === 'stream') {
+      const isStillLetIn = async () => void (await mayStill(await identify(parts, operation, request, language)))
+      return openStream(
+        request,
+        reply,
+        {
+          isStillLetIn,
+          onChange: (look) => parts.sessions.onChange((whose) => (whose ?? caller.account?.id) === caller.account?.id && look()),
+        },
+        (channel) => handled.work(call, channel),
+      )
+    }
+    const isDone = operation.nameless === true ? undefined : parts.rightOfWay.claim()
+    const result = await run(call).finally(isDone)
+    reply.headers(protectiveHeaders)
+    // Phones set their clocks by it, and Node would tell the real time.
+    if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
+    if (operation.anySite === true) reply.headers({ 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' })
+    if (carried.send()) return
+    if (parts.checkAnswers) judgeAnswer(operation, result)
+    reply.type('application/json; charset=utf-8').send(JSON.stringify(result))
+  }
+}
+
+/** Bytes of the body, as far as the headers tell. */
+const announced = ({ headers }: FastifyRequest): number =>
+  headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : Infinity
+
+/** Whoever finds the line full is refused before anything of theirs is read. */
+function turnAway({ metrics }: Door, { id }: Operation, line: Turns, bodyLimit: number): onRequestHookHandler {
+  const refuse = presentOften(id)
+  return (request, reply, goOn) => {
+    const refusal = line.refusalOf(networkOf(request.ip))
+    if (refusal === undefined) return goOn()
+    // To keep the connection, all of the body would have to be taken in, however long it is.
+    if (announced(request) > bodyLimit) reply.raw.setHeader('connection', 'close')
+    refuse(reply, refusal, languageOf(request))
+    metrics.request(id, refusal.status, 0)
+  }
+}
+
+interface Runner {
+  run: (call: Call<Operation>) => Promise<unknown>
+  /** Of work that gives way: its line, which a flood keeps full. */
+  flooded?: Turns
+}
+
+function runner(parts: Door, handled: Handled): Runner {
+  const side = sideOf(handled.operation)
+  const pool = side === 'strangers' ? parts.strangersPool : parts.pool
+  if (handled.kind === 'batch') {
+    const selfOf = (call: Call<Operation>) => call.caller.account?.subjectId ?? null
+    const batch = new Batch<Call<Operation>, unknown>(pool, handled.most, handled.work, selfOf)
+    return { run: (call) => batch.add(whoOf(call), call) }
+  }
+  if (handled.kind === 'stream') return { run: () => Promise.resolve() }
+  const options = {
+    reads: handled.operation.method === 'GET',
+    ...(isListInScope(handled.operation) ? { planned: 'each' as const } : {}),
+  }
+  const within =
+    (call: Call<Operation>, pause?: Pause): Within =>
+    (work) => {
+      const until = Date.now() + patienceMilliseconds
+      return parts.turns[side].run(whoOf(call), async () => {
+        if (Date.now() > until) throw new DomainError('BUSY', { retryAfter: 5 })
+        return transactAgain(pool, work, { caller: call.caller, pause, ...options })
+      })
+    }
+  const run =
+    handled.kind === 'steps'
+      ? (call: Call<Operation>, pause?: Pause) => handled.work(call, within(call, pause))
+      : (call: Call<Operation>, pause?: Pause) => within(call, pause)((ctx) => handled.work(ctx, call))
+  const limit = handled.limit ?? (side === 'strangers' ? strangersLimit : undefined)
+  if (limit === undefined) return { run }
+  const turns = new Turns(limit.atOnce, limit.mostWaiting)
+  if (limit.givesWay !== undefined) {
+    const paced = parts.rightOfWay.giveWay(limit.givesWay.restPerWork, run)
+    return { run: (call) => turns.run(call.network, () => paced(call)), flooded: turns }
+  }
+  const ofKnown = new Turns(limit.atOnce, limit.mostWaiting)
+  return { run: (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => run(call)) }
+}
+
+/** Some of what lies inside a scope, which may be all there is or next to nothing. */
+const isListInScope = ({ access, query }: Operation): boolean =>
+  'within' in access && query instanceof z.ZodObject && 'limit' in query.shape
+
+/** Places beyond their scope that one person may ask for in an hour: a page that is out of date asks for some. */
+const beyondAnHour = 1000
+
+/** What lies beyond the scope is not there for whoever asks; that they asked is on record. @throws the refusal, and TOO_MANY_ATTEMPTS */
+async function refuseBeyond(
+  { pool, secrets, turns }: Door,
+  { id, access }: Operation,
+  caller: Caller,
+  { params }: { params: unknown },
+  error: unknown,
+): Promise<never> {
+  const { account, post } = caller
+  if (account !== null && post !== null && 'within' in access && error instanceof DomainError && error.code === 'NOT_FOUND') {
+    const asked = (params as Record<string, string>)[access.within]
+    const record = async (ctx: Context) => {
+      await attempt(ctx, 'beyond', secrets.passing('account', account.id), beyondAnHour, 3600)
+      ctx.audit({ operation: id, county: post.node.county, subjectId: asked ?? null, rows: 0 })
+    }
+    await turns.staff.run(account.id, () => transactAgain(pool, record, { caller }))
+  }
+  throw error
+}
+
+const find = async ({ pool, hierarchy, turns }: Door, who: string, id: string) =>
+  hierarchy.peek(id) ?? turns.staff.run(who, () => transact(pool, (ctx) => hierarchy.find(ctx, id), { reads: true }))
+
+function sameOrigin(parts: Door, request: FastifyRequest): void {
+  if (request.method === 'GET' || request.method === 'HEAD') return
+  const { origin } = request.headers
+  if (origin !== undefined && !parts.origin.includes(origin, request.host)) throw new DomainError('WRONG_ORIGIN')
+}

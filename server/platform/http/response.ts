@@ -1,0 +1,46 @@
+/** What an answer carries beside its JSON: cookies, bytes, a kept file and its name. */
+import type { FastifyReply, FastifyRequest } from 'fastify'
+import type { Answer } from '../operations/handle.ts'
+import { type KeptFile, sendKept } from '../operations/ranges.ts'
+
+/** Keeps cookies and bytes until the transaction is committed: a refused or repeated work leaves none behind. */
+export function carrier(isSecure: boolean, request: FastifyRequest, reply: FastifyReply): { answer: Answer; send(): boolean } {
+  const cookies = new Map<string, string>()
+  let content: { bytes: Buffer; mediaType: string } | undefined
+  let file: KeptFile | undefined
+  let called: string | undefined
+  return {
+    answer: {
+      cookie(name, value, seconds) {
+        const secure = isSecure ? '; Secure' : ''
+        cookies.set(name, `${name}=${value}; Path=/; HttpOnly; SameSite=Strict; Max-Age=${seconds}${secure}`)
+      },
+      bytes(bytes, mediaType, name) {
+        content = { bytes, mediaType }
+        called = name
+      },
+      kept(stored, name) {
+        file = stored
+        called = name
+      },
+    },
+    send() {
+      for (const cookie of cookies.values()) reply.header('set-cookie', cookie)
+      if (called !== undefined) reply.header('content-disposition', dispositionOf(called))
+      if (file !== undefined) {
+        sendKept(request, reply, file)
+        return true
+      }
+      if (content === undefined) return false
+      reply.type(content.mediaType).send(content.bytes)
+      return true
+    },
+  }
+}
+
+/** A header holds no Chinese: the name is percent-encoded (RFC 5987), with an ending alone for those who cannot read that. */
+function dispositionOf(name: string): string {
+  const ending = /\.[a-z0-9]{1,5}$/.exec(name)?.[0] ?? ''
+  const encoded = encodeURIComponent(name).replaceAll(/['()*]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`)
+  return `attachment; filename="file${ending}"; filename*=UTF-8''${encoded}`
+}

@@ -1,0 +1,58 @@
+/** Given few places: whoever asks for much waits behind themselves. Seen to fail: with one queue for all, where 46 papers of one shut out everybody. */
+import { expect, test } from 'vitest'
+import { DomainError } from '../runtime/errors.ts'
+import { Turns } from './fairQueue.ts'
+
+/** Work that ends when it is told to. */
+function held() {
+  const running: string[] = []
+  const ends: (() => void)[] = []
+  return {
+    running,
+    work: (name: string) => async () => {
+      running.push(name)
+      await new Promise<void>((end) => ends.push(end))
+      return name
+    },
+    async endFirst() {
+      ends.shift()?.()
+      await new Promise((next) => setImmediate(next))
+    },
+  }
+}
+const refusedOf = (results: PromiseSettledResult<string>[]) => results.filter(({ status }) => status === 'rejected').length
+
+test('one who asks for 46 is refused the rest, and others are served in between', async () => {
+  const turns = new Turns(2, 40)
+  const job = held()
+  const many = Array.from({ length: 46 }, (_, n) => turns.run('one', job.work(`one ${n}`)))
+  const settled = Promise.allSettled(many)
+  const other = turns.run('other', job.work('other'))
+  expect(job.running, 'a place is left to somebody else').toEqual(['one 0', 'other'])
+  await job.endFirst()
+  await job.endFirst()
+  expect(await other).toBe('other')
+  const late = turns.run('late', job.work('late'))
+  expect(job.running).toEqual(['one 0', 'other', 'one 1', 'late'])
+  for (let n = 0; n < 50; n += 1) await job.endFirst()
+  expect(await late).toBe('late')
+  expect(refusedOf(await settled), 'one at work, ten waiting').toBe(35)
+})
+
+test('turns go round: whoever has had one waits behind the others', async () => {
+  const turns = new Turns(1, 40)
+  const job = held()
+  const all = ['a', 'a', 'a', 'b', 'b', 'c'].map((who, n) => turns.run(who, job.work(`${who}${n}`)))
+  for (let n = 0; n < 6; n += 1) await job.endFirst()
+  await Promise.all(all)
+  expect(job.running).toEqual(['a0', 'a1', 'b3', 'c5', 'a2', 'b4'])
+})
+
+test('when everybody waits, newcomers are asked to come back', async () => {
+  const turns = new Turns(1, 4)
+  const job = held()
+  const all = ['a', 'b', 'c', 'd', 'e'].map((who) => turns.run(who, job.work(who)))
+  await expect(turns.run('f', job.work('f'))).rejects.toEqual(new DomainError('BUSY', { retryAfter: 5 }))
+  for (let n = 0; n < 5; n += 1) await job.endFirst()
+  expect(await Promise.all(all)).toEqual(['a', 'b', 'c', 'd', 'e'])
+})

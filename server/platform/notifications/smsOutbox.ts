@@ -1,0 +1,105 @@
+/**
+ * The queue of text messages. A message is written in the transaction it belongs to and sent by the same process after the commit; the worker
+ * retries those that were certainly not sent. A slow gateway holds up no request.
+ */
+import { randomUUID } from 'node:crypto'
+import type { Context } from '../db/context.ts'
+import { outsideTransactions, transact } from '../db/transact.ts'
+import { type Pool, sql } from '../db/database.ts'
+import type { Job } from '../events/jobs.ts'
+import type { Secrets } from '../runtime/secrets.ts'
+import { isWorthRetrying, noSmsLimits, sendSms, type SmsContent, type SmsGateway, type SmsLimits, type SmsMessage } from './sms.ts'
+import { Turns } from '../load/fairQueue.ts'
+
+/** Messages at the gateway at once, and how many of them may come from one requester. */
+const mostAtOnce = 64
+const mostOfOne = 16
+/** More are left to the worker. */
+const mostWaiting = 4000
+/** The process that wrote a message starts its try within this time or not at all, so the try has ended before the worker's first. */
+const ownSeconds = 20
+/** Minutes from each try to the next. The message is dropped after the try that follows the last pause. */
+const retryMinutes = [1, 2, 15, 120, 480]
+
+/** A text without a template, as earlier versions wrote and queued it. Only providers that take free text can send it. */
+const freeText = (text: string): SmsContent => ({ template: 'TEXT', values: {}, text: text.replace(/^【[^】]*】/, '') })
+
+export class Outgoing {
+  readonly #pool: Pool
+  readonly #secrets: Secrets
+  readonly #gateway: SmsGateway
+  readonly #turns = new Turns(mostAtOnce, mostWaiting, mostOfOne)
+
+  constructor(pool: Pool, secrets: Secrets, gateway: SmsGateway) {
+    this.#pool = pool
+    this.#secrets = secrets
+    this.#gateway = gateway
+  }
+
+  /** What the provider allows; undefined while the installation has none. */
+  limits(ctx: Context): Promise<SmsLimits | undefined> {
+    return this.#gateway.limits?.(ctx) ?? Promise.resolve(noSmsLimits)
+  }
+
+  /** False while the installation has no SMS provider. */
+  async canSend(ctx: Context): Promise<boolean> {
+    return (await this.limits(ctx)) !== undefined
+  }
+
+  /**
+   * Queues a message; it is sent once this transaction is committed.
+   * @param who the requester: one who asks for many messages delays only their own
+   * @param content from `smsContent` in contract/administration/smsTemplates.ts
+   * @param seconds how long it is worth sending; 0: it takes as long to write but is never sent
+   */
+  async write(ctx: Context, who: string, phone: string, content: SmsContent | string, seconds: number): Promise<void> {
+    const id = randomUUID()
+    const { text, ...template } = typeof content === 'string' ? freeText(content) : content
+    const after = (delay: number) => new Date(ctx.now.getTime() + delay * 1000)
+    await ctx.query(sql`
+      insert into platform.outgoing (id, sealed, good_until, next_try_at)
+      values (${id}, ${this.#secrets.seal(JSON.stringify([phone, text, template]))}, ${after(seconds)}, ${after(60 * (retryMinutes[0] ?? 1))})`)
+    if (seconds === 0) return
+    const until = Date.now() + ownSeconds * 1000
+    const send = async () => (Date.now() < until ? this.#send(phone, { id, text, ...template }) : undefined)
+    // After the response, whose timing would otherwise reveal that there is a message.
+    ctx.after(() => process.nextTick(() => void this.#turns.run(who, send).catch(() => {})))
+  }
+
+  /** Sends one message now, without queue or retry. */
+  sendNow(phone: string, message: SmsMessage) {
+    outsideTransactions('a text message')
+    return sendSms(this.#gateway, phone, message)
+  }
+
+  async #send(phone: string, message: SmsMessage): Promise<void> {
+    if (isWorthRetrying(await this.sendNow(phone, message))) return
+    await transact(this.#pool, (ctx) => ctx.query(sql`delete from platform.outgoing where id = ${message.id}`))
+  }
+
+  /** Retries the messages that are due. Each try is recorded before it is made, so that no two workers make the same one. */
+  get job(): Job {
+    return {
+      name: 'platform.sendOutgoing',
+      cron: '* * * * *',
+      steps: async (within) => {
+        const due = await within(async (ctx) => {
+          await ctx.query(sql`delete from platform.outgoing where good_until <= ${ctx.now} or tries > ${retryMinutes.length}`)
+          return ctx.query(sql<{ id: string; sealed: Buffer }>`
+            update platform.outgoing
+            set tries = tries + 1, next_try_at = ${ctx.now}::timestamptz + coalesce((${retryMinutes}::int[])[tries + 1], 1) * interval '1 minute'
+            where id in (
+              select id from platform.outgoing where next_try_at <= ${ctx.now} order by next_try_at limit ${mostAtOnce} for update skip locked)
+            returning id, sealed`)
+        })
+        await Promise.allSettled(
+          due.map(async ({ id, sealed }) => {
+            const [phone, text, template] = JSON.parse(this.#secrets.open(sealed)) as [string, string, Omit<SmsContent, 'text'>?]
+            await this.#send(phone, { id, ...(template === undefined ? freeText(text) : { text, ...template }) })
+          }),
+        )
+        return due.length === mostAtOnce ? 'again' : undefined
+      },
+    }
+  }
+}

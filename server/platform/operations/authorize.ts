@@ -1,0 +1,47 @@
+/** May this caller do this, and where does it act? One answer for requests and for acts that were done elsewhere and arrive later. */
+import type { Operation } from '#contract/operation'
+import { holds, reaches } from '#contract/roles'
+import type { Account, Caller, Node } from '../db/caller.ts'
+import { DomainError } from '../runtime/errors.ts'
+
+const nowhere: Node = { id: '', path: '', county: '', name: '', kind: '', parentId: null, ended: false }
+
+const freshMilliseconds = 600_000
+
+/** @throws DomainError PROOF_NEEDED */
+export function mustBeFresh({ provenAt }: Account): void {
+  if (provenAt === null || Date.parse(provenAt) < Date.now() - freshMilliseconds) throw new DomainError('PROOF_NEEDED')
+}
+
+/**
+ * Without the permission: not allowed. Outside the scope or not there: not found, so that existence is never revealed. Nothing new begins at a place
+ * that has ended.
+ * @returns where the call acts
+ */
+export async function authorize(
+  { access, method }: Operation,
+  { account, post, purpose, secret }: Caller,
+  address: { params: unknown; query: unknown },
+  find: (id: string) => Promise<Node | undefined>,
+): Promise<Node> {
+  if ('public' in access) return nowhere
+  if ('secret' in access) {
+    if (typeof secret !== 'string') throw new DomainError('SECRET_NEEDED')
+    return nowhere
+  }
+  if (account === null) throw new DomainError('NOT_SIGNED_IN')
+  if ('self' in access) {
+    if (access.fresh === true) mustBeFresh(account)
+    return post?.node ?? nowhere
+  }
+  const named = { ...(address.query as Record<string, string>), ...(address.params as Record<string, string>) }
+  const isAtHome = post !== null && named[access.within] === post.node.id
+  if (post === null || !holds(post.role, access.may, isAtHome)) throw new DomainError('NOT_ALLOWED')
+  if (access.fresh === true) mustBeFresh(account)
+  if (access.purpose === true && purpose === null) throw new DomainError('PURPOSE_NEEDED')
+  if (access.within === 'post') return post.node
+  const node = await find(named[access.within] ?? '')
+  if (node === undefined || !reaches(post, node)) throw new DomainError('NOT_FOUND')
+  if (node.ended && method !== 'GET' && !('afterEnd' in access)) throw new DomainError('ENDED')
+  return node
+}

@@ -1,0 +1,81 @@
+/**
+ * Reading what is on record about people. Whoever does it for an office is on record too, and reads no more in a day than a person needs: more is
+ * an export, which takes two (TRUST.md, per-purpose quotas).
+ */
+import type { Operation, ReturnsOf } from '#contract/operation'
+import { isOffice } from '#contract/roles'
+import type { Context } from '../db/context.ts'
+import { DomainError } from '../runtime/errors.ts'
+import { type Call, handle, type Handled } from './handle.ts'
+import { hashOf } from '../runtime/hash.ts'
+
+/** People, counted once for each page they stand on. */
+const mostADay = 5000
+
+const enough = () =>
+  new DomainError('TOO_MANY_ATTEMPTS', {
+    retryAfter: 3600,
+    sentence: {
+      zh: `今天您已查看${mostADay}人的资料，明天可以继续。请按姓名查找，或只看需要的范围。`,
+      en: `You have read the records of ${mostADay} people today; go on tomorrow. Look for a name, or read only the place you need.`,
+    },
+  })
+
+const [hours, day] = [3_600_000, 86_400_000]
+/** The day in Asia/Shanghai, as a number. */
+let today = 0
+/** What each account has taken today: counted in this process, so that reading does not wait for it. */
+let taken = new Map<string, { sum: number; whats: Set<string> }>()
+
+/**
+ * May this account read or take away these rows too, today (Asia/Shanghai)? Then they count. The same again is no more than it was.
+ * @param kind what is counted apart from the rest
+ * @param what what was asked for
+ * @param most rows in a day
+ */
+export function isWithinDay(ctx: Context, kind: string, what: unknown, rows: number, most: number): boolean {
+  const now = Math.floor((ctx.now.getTime() + 8 * hours) / day)
+  if (now !== today) [today, taken] = [now, new Map()]
+  const key = `${kind} ${ctx.account.id}`
+  const mine = taken.get(key) ?? { sum: 0, whats: new Set() }
+  const asked = hashOf(what).toString('base64url')
+  if (rows === 0 || mine.whats.has(asked)) return true
+  if (mine.sum + rows > most) return false
+  mine.sum += rows
+  mine.whats.add(asked)
+  taken.set(key, mine)
+  return true
+}
+
+/** @throws DomainError TOO_MANY_ATTEMPTS, which is on record */
+function refuseTooMany(ctx: Context, { id }: Operation, { node, params, query }: Call<Operation>, people: number): void {
+  if (isWithinDay(ctx, 'read', [id, params, query], people, mostADay)) return
+  ctx.evenIfRefused((again) => again.audit({ operation: id, county: node.county, subjectId: node.id, rows: 0 }))
+  throw enough()
+}
+
+/**
+ * Answers an operation that reads people's records, as `handle` does, and audits it. What people read without an office is no business of an auditor.
+ * @param demo everybody is one of the same dozen people, so nobody's day is counted
+ * @param peopleIn how many people an answer tells of; default: its `items`, or one; none: nothing to audit
+ */
+export function handleReading<O extends Operation>(
+  operation: O,
+  { demo }: { demo: boolean },
+  work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
+  peopleIn: (answer: ReturnsOf<O>, ctx: Context, call: Call<O>) => number | undefined = itemsOf,
+): Handled {
+  return handle(operation, async (ctx, call) => {
+    const answer = await work(ctx, call)
+    const people = isOffice(ctx.post.role) ? peopleIn(answer, ctx, call) : undefined
+    if (people === undefined) return answer
+    ctx.audit({ operation: operation.id, county: call.node.county, subjectId: call.node.id, rows: people })
+    if (!demo) refuseTooMany(ctx, operation, call, people)
+    return answer
+  })
+}
+
+function itemsOf(answer: unknown): number {
+  const { items } = answer as { items?: readonly unknown[] }
+  return items?.length ?? 1
+}

@@ -1,0 +1,60 @@
+/**
+ * One clock for Node, SQL, what columns are given by themselves, and jobs. Seen to fail: with `now()` left in a migration's default, and with a
+ * transaction that does not tell PostgreSQL.
+ */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { setClock, sql } from '#platform'
+
+let home: OpenTestHouse
+beforeAll(async () => {
+  home = await openTestHouse()
+})
+afterEach(() => setClock(process.env['CLOCK']))
+afterAll(() => home.close())
+
+const leapDay = new Date('2028-02-29T00:30:00+08:00')
+
+/** What everybody says the time is. */
+const told = () =>
+  home.inside(async (ctx) => {
+    const said = await ctx.get(sql<{ now: string; moment: string; today: string }>`
+      select platform.now() as now, platform.moment() as moment, platform.today() as today`)
+    const { made } = await ctx.get(sql<{ made: string }>`
+      insert into platform.attempt (kind, key, window_start) values ('clock', 'x', platform.now()) returning window_start as made`)
+    const { given } = await ctx.get(sql<{ given: string }>`
+      insert into platform.blob (sha256, bytes, media_type) values (sha256(random()::text::bytea), 0, 'x/y') returning stored_at as given`)
+    return { ...said, made, given, ctx: ctx.now.toISOString(), node: new Date().toISOString(), called: new Date(Date.now()).toISOString() }
+  })
+
+test('set to a leap day, everybody is there', async () => {
+  setClock(leapDay)
+  const { today, ...moments } = await told()
+  expect(today, 'the day is that of Shanghai, a day ahead of UTC').toBe('2028-02-29')
+  for (const [who, moment] of Object.entries(moments)) {
+    expect(Date.parse(moment) - leapDay.getTime(), who).toBeGreaterThanOrEqual(0)
+    expect(Date.parse(moment) - leapDay.getTime(), who).toBeLessThan(30_000)
+  }
+  expect(new Date(0).toISOString(), 'a moment that is written out stays what it is').toBe('1970-01-01T00:00:00.000Z')
+  expect(new Date(0)).toBeInstanceOf(Date)
+})
+
+test('no column is given the time by another clock', async () => {
+  const others = await home.inside((ctx) =>
+    ctx.query(sql<{ name: string }>`
+      select table_schema || '.' || table_name || '.' || column_name as name from information_schema.columns
+      where table_schema not in ('migration', 'graphile_worker', 'pg_catalog', 'information_schema')
+        and column_default ~* '(^|[^.])(now|clock_timestamp|statement_timestamp)\\(|current_(date|time)'`),
+  )
+  expect(others).toEqual([])
+})
+
+test('while months pass, what runs by itself runs at its hour', async () => {
+  const hours: string[] = []
+  const jobs = [{ name: 'a.b', cron: '5 0,4 1 * *', work: async () => void hours.push(new Date().toISOString().slice(0, 16)) }]
+  setClock('2026-12-31T23:50:00+08:00')
+  const { passTime } = await import('../../test/passTime.ts')
+  await passTime({ ...home.house, jobs }, new Date('2027-03-01T09:00:00+08:00'))
+  expect(hours).toEqual(['2027-01-01T00:05', '2027-01-01T04:05', '2027-02-01T00:05', '2027-02-01T04:05', '2027-03-01T00:05'])
+  expect(new Date().toISOString().slice(0, 16)).toBe('2027-03-01T01:00')
+})

@@ -1,0 +1,117 @@
+/**
+ * Who may use the node. It knows no accounts: while the line is up it asks the platform at every request whether this session may see this office's queue, and
+ * while it is down the last answer holds, as long as a counter may be away (rule COUNTER-AWAY).
+ */
+import { createHash } from 'node:crypto'
+import type { Http2ServerRequest } from 'node:http2'
+import { me } from '#contract/portal/identity'
+import type { ReturnsOf } from '#contract/operation'
+import { onDay, type Queue, withCopy } from '#contract/public-services/queue'
+import { getQueue } from '#contract/public-services/stations'
+import { timeOf } from '#procedures'
+import { addDays, dayOf, everywhere } from '#rules'
+import type { Disk } from './disk.ts'
+import type { Answer, Line, Session } from './upstream.ts'
+
+/** A clerk who was let in before waits no longer for the platform; their page gives up on the node after five seconds. */
+const patienceMilliseconds = 2500
+
+export function sessionOf({ headers }: Http2ServerRequest): Session {
+  const cookie = /(?:^|;\s*)(yigongli=[^;]+)/.exec(headers.cookie ?? '')?.[1] ?? ''
+  const others = ['x-device-id', 'x-post', 'accept-language'].map((name) => [name, String(headers[name] ?? '')] as const)
+  return { cookie, ...Object.fromEntries(others) }
+}
+
+const hashOf = (...parts: (string | undefined)[]) => createHash('sha256').update(JSON.stringify(parts)).digest('base64url')
+export const nameOf = (session: Session) => hashOf(session['cookie'])
+
+/** `theirs`: the platform's copy of the queue, if it has just been asked. `owner`: hash of the account. `refusal` undefined: nobody can say who this is. */
+type Verdict = { queue: Queue; theirs: Queue | undefined; owner: string } | { refusal: Answer | undefined }
+
+export class Desks {
+  readonly #disk: Disk
+  readonly #line: Line
+  /** Sessions that were let in since the start, in memory alone: parcels are carried in them. */
+  readonly #sessions = new Map<string, { session: Session; owner: string }>()
+
+  constructor(disk: Disk, line: Line) {
+    this.#disk = disk
+    this.#line = line
+  }
+
+  get carrier(): Session | undefined {
+    return this.#sessions.values().next().value?.session
+  }
+
+  /** The newest session of this clerk. */
+  findSession(owner: string): Session | undefined {
+    return [...this.#sessions.values()].findLast((one) => one.owner === owner)?.session
+  }
+
+  /** Milliseconds since 1970 by the platform's clock. */
+  get platformMs(): number {
+    return Date.now() + (this.#line.aheadMs ?? this.#disk.state.offsetMs)
+  }
+
+  get #today(): string {
+    return dayOf(new Date(Date.now() + this.#disk.state.offsetMs))
+  }
+
+  /** Today's queue of an office whose clerks use this node. */
+  findQueue(officeId: string): Queue | undefined {
+    const { queues } = this.#disk.state
+    const kept = Object.hasOwn(queues, officeId) ? queues[officeId] : undefined
+    return kept && onDay(kept, this.#today)
+  }
+
+  keepQueue(officeId: string, { today, mostAhead, days }: Queue): void {
+    this.#disk.keep({ queues: { ...this.#disk.state.queues, [officeId]: { today, mostAhead, days } } })
+  }
+
+  /** It has ended, or is about to. */
+  forget(session: Session): void {
+    this.#sessions.delete(nameOf(session))
+    this.#keepOnly((name) => !name.startsWith(nameOf(session)))
+  }
+
+  #keepOnly(stays: (name: string, day: string) => boolean): void {
+    this.#disk.keep({
+      admitted: Object.fromEntries(Object.entries(this.#disk.state.admitted).filter(([name, { day }]) => stays(name, day))),
+    })
+  }
+
+  async admit(session: Session, officeId: string): Promise<Verdict> {
+    const name = `${nameOf(session)} ${hashOf(session['x-device-id'], session['x-post'], officeId)}`
+    const earliest = addDays(this.#today, -timeOf('COUNTER-AWAY.away', { ...everywhere, on: this.#today }).n)
+    this.#keepOnly((_, day) => day >= earliest)
+    const isKnown = () => name in this.#disk.state.admitted
+    const asked = { params: { organisationId: officeId }, ...(isKnown() && { patience: patienceMilliseconds }) }
+    const answer = isKnown() && !this.#line.isUp ? undefined : await this.#line.ask(getQueue, session, asked)
+    if (answer !== undefined && answer.status !== 200) {
+      this.#keepOnly((other) => other !== name)
+      return { refusal: answer }
+    }
+    const theirs = answer?.body as Queue | undefined
+    if (theirs !== undefined) {
+      this.#setClock()
+      this.keepQueue(officeId, withCopy(theirs, this.#disk.state.queues[officeId]?.today ?? theirs.today))
+      const owner = this.#disk.state.admitted[name]?.owner ?? (await this.#findOwner(session))
+      if (owner !== undefined) this.#disk.keep({ admitted: { ...this.#disk.state.admitted, [name]: { day: theirs.today.day, owner } } })
+    }
+    const [queue, owner] = [this.findQueue(officeId), this.#disk.state.admitted[name]?.owner]
+    if (queue === undefined || owner === undefined) return { refusal: undefined }
+    this.#sessions.set(nameOf(session), { session, owner })
+    return { queue, theirs, owner }
+  }
+
+  async #findOwner(session: Session): Promise<string | undefined> {
+    const answer = await this.#line.ask(me, session, { params: {} })
+    return answer?.status === 200 ? hashOf((answer.body as ReturnsOf<typeof me>).accountId) : undefined
+  }
+
+  /** The clock of an old computer may be days off. A minute is not worth a write. */
+  #setClock(): void {
+    const offsetMs = this.platformMs - Date.now()
+    if (Math.abs(offsetMs - this.#disk.state.offsetMs) > 60_000) this.#disk.keep({ offsetMs })
+  }
+}

@@ -1,0 +1,164 @@
+/**
+ * A house for each test file: its own database, copied from the migrated template in a fraction of a second.
+ * `house` gives the bare database; `openTestHouse` opens the whole house on it, with a small tree of organisations,
+ * and lets people sign in.
+ */
+import { randomBytes } from 'node:crypto'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { inject } from 'vitest'
+import { findPlaces } from '#modules/directory/agencies'
+import {
+  catchUp,
+  type Context,
+  type House,
+  type HouseOptions,
+  keyFileOf,
+  migrate,
+  migrationFolders,
+  type Node,
+  openHouse,
+  readSecrets,
+  setClock,
+  transact,
+} from '#platform'
+import { partsOf } from '../zoneModules.ts'
+import { asFiles, databaseUrl, onServer } from './database.ts'
+import { registerMembers } from './membership.ts'
+import { passTime } from './passTime.ts'
+import { Person, type SignIn, signInAs } from './person.ts'
+import { assertTrue } from './projectionConsistency.ts'
+import { plantTree, type Planted, smallTree } from './tree.ts'
+
+export { copyDatabase, databaseUrl, onServer, othersEnded } from './database.ts'
+export type { Person, Problem } from './person.ts'
+export type { Planted } from './tree.ts'
+
+export interface TestHouse {
+  /** Connection of the owner of a database that holds the migrated tables and no rows. */
+  url: string
+  /** Drops the database, with whoever is still connected. */
+  close(): Promise<void>
+}
+
+/** Opens a database. Call it in `beforeAll`, and `close` in `afterAll`. */
+export async function house(zone: HouseOptions['zone'] = 'extranet'): Promise<TestHouse> {
+  const admin = inject('adminUrl')
+  const name = `test_${randomBytes(6).toString('hex')}`
+  await onServer(admin, `create database ${name} template ${inject('template')} ${asFiles}`)
+  if (zone === 'intranet') await migrate(databaseUrl(admin, name), migrationFolders((await partsOf(zone)).modules))
+  return {
+    url: databaseUrl(admin, name),
+    close: () => onServer(admin, `drop database if exists ${name} with (force)`),
+  }
+}
+
+export interface OpenTestHouse {
+  url: string
+  /** With its keys and files, and in place of the machine's memory. */
+  dataDir: string
+  house: House
+  /** An organisation of the tree by its name. */
+  node(name: string): Node
+  /** Runs work as the system in one transaction, outside row-level security. */
+  inside<T>(work: (ctx: Context) => Promise<T>): Promise<T>
+  /** A person with a real account, post and session, acting in that post. */
+  signIn(role: SignIn['role'], at: string | Node, more?: Pick<SignIn, 'name' | 'memberId' | 'phone'>): Promise<Person>
+  /** Registers so many full members in a branch, through the contract. @returns their ids */
+  addMembers(branch: string | Node, count: number): Promise<string[]>
+  /** Somebody who has not signed in. */
+  stranger: Person
+  /** Lets every projection read what has happened. */
+  catchUp(): Promise<void>
+  /** Time passes until this moment: what runs by itself runs at its hour. The clock is the real one again when the house is closed. */
+  passTime(until: Date): Promise<void>
+  /** Text messages the house sent, oldest first. */
+  messages: { phone: string; text: string }[]
+  /** Daily digests the house sent. */
+  digests: { accountId: string; titles: string[] }[]
+  /** Another process of the same platform, on a machine with a memory of its own. Close it before the house. */
+  openBeside(memoryDir: string): Promise<House>
+  close(): Promise<void>
+}
+
+/**
+ * Opens the whole house (all modules, demo off, every answer checked against its schema) over an empty database with a
+ * small tree; nothing runs in the background unless `house.startWorker()` is called.
+ * @param tree organisations to plant, superiors first; default `smallTree`: 省委 › 甲县委 › 甲镇党委 › 甲村党支部, 乙村党支部 and
+ * 省委 › 乙县委 › 乙镇党委 › 丙村党支部
+ * @param options other gateways, proxies or sizes than a test house has; `spoilt`: the tests write into the tables themselves, so nothing need add up
+ */
+export async function openTestHouse(
+  tree: readonly Planted[] = smallTree,
+  options: Partial<HouseOptions> & { spoilt?: true } = {},
+): Promise<OpenTestHouse> {
+  const place = await house(options.zone)
+  const { modules, operations } = await partsOf(options.zone ?? 'extranet')
+  const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-house-'))
+  const messages: OpenTestHouse['messages'] = []
+  const digests: OpenTestHouse['digests'] = []
+  const openBeside = (memoryDir: string) =>
+    openHouse({
+      url: place.url,
+      dataDir,
+      memoryDir,
+      secrets: readSecrets(undefined, dataDir),
+      keyFile: keyFileOf(undefined, dataDir),
+      modules,
+      operations,
+      findNodes: findPlaces,
+      sms: { send: async (phone, text) => void messages.push({ phone, text }) },
+      digests: { send: async (accountId, items) => void digests.push({ accountId, titles: items.map((item) => item.title.zh) }) },
+      demo: false,
+      metricsToken: 'the operator of this test',
+      checkAnswers: true,
+      logLevel: 'error',
+      poolSize: 6,
+      ...options,
+    })
+  const opened = await openBeside(dataDir)
+  const inside = <T>(work: (ctx: Context) => Promise<T>) => transact(opened.jobsPool, work)
+  const nodes = await inside(async (ctx) => {
+    const planted = await plantTree(ctx, tree)
+    // Planted without events: what is kept about organisations is filled from the records.
+    for (const projection of opened.projections) if (projection.refills === true) await projection.reset(ctx)
+    return planted
+  })
+  const node = (name: string): Node => {
+    const found = nodes.get(name)
+    if (found === undefined) throw new Error(`no ${name} in the tree`)
+    return found
+  }
+  const signIn: OpenTestHouse['signIn'] = (role, at, more = {}) =>
+    signInAs(opened, { role, node: typeof at === 'string' ? node(at) : at, ...more })
+  return {
+    url: place.url,
+    dataDir,
+    house: opened,
+    node,
+    inside,
+    signIn,
+    async addMembers(branch, count) {
+      const at = typeof branch === 'string' ? node(branch) : branch
+      return registerMembers(await signIn('BRANCH_SECRETARY', at), at, count)
+    },
+    stranger: new Person(opened.app),
+    catchUp: () => catchUp(opened.jobsPool, opened.projections),
+    passTime: (until) => passTime(opened, until),
+    messages,
+    digests,
+    openBeside,
+    async close() {
+      try {
+        // On the day to which the test let time pass. The intranet keeps no counters.
+        if (options.spoilt !== true && options.zone !== 'intranet') await assertTrue(opened)
+      } finally {
+        setClock(process.env['CLOCK'])
+        await opened.close()
+        await place.close()
+        await rm(dataDir, { recursive: true, force: true })
+      }
+    },
+  }
+}

@@ -1,0 +1,93 @@
+/** Nothing of cadres and civil servants is on the extranet, and the intranet changes nothing of which the extranet is the master. Its pages: web/e2e/bundle.test.ts. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { acts } from '#contract/portal/auditActions'
+import { innerOperations, intranetOperations } from '#contract/intranet'
+import { measures } from '#contract/portal/measures'
+import { readOpenapi } from '#contract/openapi'
+import { placeOf } from '#contract/operation'
+import { grantPost } from '#contract/portal/posts'
+import { listProcedures } from '#contract/core/procedures'
+import { innerRoles } from '#contract/roles'
+import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { sql } from '#platform'
+import { innerModules } from '../intranet.ts'
+import { modules } from '../modules.ts'
+import { filesBelow, importsOf } from './importGraph.ts'
+import { home, innerIn, innerTables } from './intranetIsolation.ts'
+
+let outer: OpenTestHouse
+beforeAll(async () => {
+  outer = await openTestHouse()
+})
+afterAll(() => outer.close())
+
+const innerNames = innerModules.map(({ name }) => name)
+
+test('its database has no schema, table, column, function, check or comment of theirs', async () => {
+  const rows = await outer.inside((ctx) =>
+    ctx.query(sql<{ said: string }>`
+      with ours as (select oid, nspname from pg_namespace where nspname !~ '^(pg_|information_schema)')
+      select nspname || '.' as said from ours
+      union all select nspname || '.' || relname || '.' || attname from ours join pg_class c on relnamespace = ours.oid join pg_attribute on attrelid = c.oid
+      union all select nspname || '.' || proname || ' ' || prosrc from ours join pg_proc on pronamespace = ours.oid
+      union all select pg_get_constraintdef(k.oid) from ours join pg_constraint k on connamespace = ours.oid
+      union all select description from pg_description where objoid >= 16384`),
+  )
+  expect(Math.min(rows.length, innerTables.length)).toBeGreaterThan(0)
+  const theirs = new RegExp(`\\b(${innerNames.join('|')})\\.|cadre|civil.servant`, 'i')
+  expect(rows.map(({ said }) => said).filter((said) => theirs.test(said) || innerIn(said).length > 0)).toEqual([])
+})
+
+test('no route of theirs is there', () => {
+  expect(innerOperations.filter((one) => outer.house.app.hasRoute({ method: one.method, url: placeOf(one) })).map(({ id }) => id)).toEqual(
+    [],
+  )
+})
+
+test('no list names their operations, definitions, acts or numbers', async () => {
+  const person = await outer.signIn('ORG_DEPARTMENT', '省委')
+  const lists = JSON.stringify([readOpenapi(), await person.call(listProcedures), acts, measures])
+  expect(
+    innerIn(
+      lists,
+      innerNames.map((name) => `"${name}.`),
+    ),
+  ).toEqual([])
+})
+
+test('their posts are not granted', async () => {
+  const guard = await outer.signIn('SECURITY_ADMIN', '省委')
+  for (const role of innerRoles) {
+    const params = { organisationId: outer.node('甲县委').id, postId: crypto.randomUUID() }
+    const body = { phone: '19700000001', name: '李阿普', role, from: '2026-01-01', until: null }
+    expect((await guard.refusal(grantPost, { params, body })).fields).toMatchObject([{ path: 'body.role' }])
+  }
+})
+
+test('nothing that its server loads leads to them', () => {
+  const reached = new Set(['server/main.ts'])
+  for (const file of reached) {
+    for (const { from, to } of /\.tsx?$/.test(file) && !file.startsWith('node:') ? importsOf(home, [file]) : [])
+      // The one import that is made only when the intranet is asked for.
+      if (to !== undefined && !(from === 'server/zoneModules.ts' && to === 'server/intranet.ts')) reached.add(to)
+  }
+  expect(readFileSync(join(home, 'server/zoneModules.ts'), 'utf8')).not.toContain("from './intranet.ts'")
+  const contracts = importsOf(home, ['contract/intranet.ts']).filter(({ to }) => !/\/(index|operation)\.ts$/.test(to ?? ''))
+  const theirs = [...innerNames.map((name) => `server/modules/${name}/`), ...contracts.map(({ to }) => to ?? 'nowhere')]
+  expect(reached).toContain('server/modules/directory/members/index.ts')
+  expect([...reached].filter((file) => file.includes('intranet') || theirs.some((start) => file.startsWith(start)))).toEqual([])
+})
+
+test('inside, no operation of a copied module writes, and no module of the intranet writes a copied table', () => {
+  const copied = modules.flatMap(({ name, tables }) => (name === 'exchange' ? [] : tables.filter(({ master }) => master === 'extranet')))
+  const owners = new Set(copied.map(({ table }) => table.split('.')[0]))
+  expect(owners).toContain('members')
+  expect(intranetOperations.filter(({ id, method }) => method !== 'GET' && owners.has(id.split('.')[0])).map(({ id }) => id)).toEqual([])
+  const writes = new RegExp(
+    `(into |update |delete from |(insert|put|save|update)\\(\\s*')(${copied.map(({ table }) => table).join('|')})\\b`,
+  )
+  const files = innerNames.flatMap((name) => filesBelow(home, `server/modules/${name}`)).filter((file) => !file.endsWith('.test.ts'))
+  expect(files.filter((file) => writes.test(readFileSync(join(home, file), 'utf8')))).toEqual([])
+})

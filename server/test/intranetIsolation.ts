@@ -1,0 +1,34 @@
+/** What must never be found on the extranet, derived from what the intranet adds: it grows by itself. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { innerOperations } from '#contract/intranet'
+import { innerProcedures } from '#procedures/intranet'
+import { innerModules } from '../intranet.ts'
+import { filesBelow } from './importGraph.ts'
+
+export const home = fileURLToPath(new URL('../..', import.meta.url))
+
+export const innerTables = innerModules.flatMap(({ tables }) => tables.map(({ table }) => table))
+
+const law = JSON.parse(readFileSync(join(home, 'rules/intranet.json'), 'utf8')) as { rules: { id: string }[] }
+
+/** Names that are the intranet's alone, as they would stand in a text. */
+const names = [
+  ...innerTables,
+  ...innerOperations.flatMap(({ id, summary }) => [id, ...(summary.zh.length >= 8 ? [summary.zh] : [])]),
+  ...law.rules.map(({ id }) => id),
+  ...innerProcedures.flatMap(({ code }) => [`"${code}"`]),
+  ...'干部档案 任免审批表 公务员登记 职级晋升'.split(' '),
+]
+
+const sentencesIn = (words: unknown): string[] =>
+  typeof words === 'string' ? [words] : Object.values(words as object).flatMap(sentencesIn)
+
+/** Sentences of its pages that are too long to be anybody else's. */
+export const innerSentences = filesBelow(home, 'web/intranet/words/zh', new Set(['.json']))
+  .flatMap((file) => sentencesIn(JSON.parse(readFileSync(join(home, file), 'utf8'))))
+  .filter((sentence) => sentence.length >= 16)
+
+/** Which of the intranet's names stand in this text. */
+export const innerIn = (text: string, more: readonly string[] = []): string[] => [...names, ...more].filter((name) => text.includes(name))

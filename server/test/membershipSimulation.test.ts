@@ -1,0 +1,17 @@
+/** Random histories of members, a hundred to a province (membershipSimulation.ts). `npm run bench:lives` lives 10,000. */
+import fc from 'fast-check'
+import { afterAll, expect, test } from 'vitest'
+import { type Happened, liveHistories } from './membershipSimulation.ts'
+
+const histories = Number(process.env['HISTORIES'] ?? 20)
+const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)
+const provinces = Array.from({ length: Math.ceil(histories / 100) }, (_, n) => [seed + n, Math.min(100, histories - n * 100)] as const)
+const happened: Happened = {}
+
+afterAll(() => console.table(happened))
+
+test.each(provinces)(
+  'histories with SEED=%i: one home each day, votes by the rights of the day, dues to the 分, each year adds up',
+  (its, many) => expect(liveHistories(String(its), many, happened)).resolves.toBeUndefined(),
+  1_800_000,
+)

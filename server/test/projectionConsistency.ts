@@ -1,0 +1,50 @@
+/**
+ * What is computed along the way equals what the records say: counters, duties, counts of branches. Asked of every house when its tests are over, so
+ * that a change without its event is found wherever it is made.
+ */
+import { findDrift } from '#modules/portal/overview'
+import { catchUp, type Context, doPortion, type House, sql, transact } from '#platform'
+
+/** Rows that are computed, each as a line. */
+const computed = async (ctx: Context) => {
+  const rows = await ctx.query(sql<{ row: string }>`
+    select 'duty ' || d::text as row from duties.duty d union all
+    select 'count ' || t::text from members.tally t where (all_members, full_members, floating) <> (0, 0, 0) order by row`)
+  return rows.map(({ row }) => row)
+}
+
+/** Members whose file and whose history disagree about where they are now. */
+const misplaced = async (ctx: Context) => {
+  const rows = await ctx.query(sql<{ row: string }>`
+    select 'belongs nowhere or elsewhere: ' || m.name || ' ' || m.id as row from members.member m
+    left join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
+    where (m.membership = 'NORMAL' and m.stage <> 'FORMER' and a.organisation_id is distinct from m.organisation_id)
+      or (a.id is not null and (a.organisation_id, a.group_id) is distinct from (m.organisation_id, m.group_id))`)
+  return rows.map(({ row }) => row)
+}
+
+/** @throws Error with the first rows that differ */
+export async function assertTrue({ jobsPool, projections, jobs }: House): Promise<void> {
+  await catchUp(jobsPool, projections)
+  const turnTheDay = jobs.find(({ name }) => name === 'duties.turnTheDay')
+  if (turnTheDay !== undefined) while ((await doPortion(jobsPool, turnTheDay)) === 'again');
+  await catchUp(jobsPool, projections)
+  const differing = await transact(jobsPool, async (ctx) => {
+    const drift = (await findDrift(ctx)) ?? []
+    const kept = await computed(ctx)
+    await ctx.query(sql`
+      update members.tally t set (all_members, full_members, floating) = (
+        select count(*) filter (where m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'),
+          count(*) filter (where m.stage = 'FULL' and m.membership = 'NORMAL'), count(*) filter (where m.mobility = 'FLOW_OUT' and m.membership = 'NORMAL')
+        from members.member m where m.county = t.county and m.organisation_id = t.organisation_id)`)
+    for (const duties of projections.filter(({ name }) => name === 'duties.followRecords')) await duties.reset(ctx)
+    const right = await computed(ctx)
+    return [
+      ...(await misplaced(ctx)),
+      ...drift.map((row) => `counter ${JSON.stringify(row)}`),
+      ...kept.filter((row) => !right.includes(row)).map((row) => `kept: ${row}`),
+      ...right.filter((row) => !kept.includes(row)).map((row) => `records say: ${row}`),
+    ]
+  })
+  if (differing.length > 0) throw new Error(`what is computed differs from the records:\n${differing.slice(0, 6).join('\n')}`)
+}

@@ -1,0 +1,707 @@
+/**
+ * What an attack from outside and inside for an hour found at the doors, each as its kind. Every test here was seen to fail on the house as it was then;
+ * what broke stands beside it.
+ */
+import { randomUUID } from 'node:crypto'
+import { readdir, stat } from 'node:fs/promises'
+import { type ClientRequest, request } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import sharp from 'sharp'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { decideAgreement, listAgreements } from '#contract/portal/agreements'
+import { putFile } from '#contract/portal/files'
+import { listSessions, listWhoLooked, me, prove, requestCode, requestProof, setPassword, signIn, signOut } from '#contract/portal/identity'
+import { grantPost } from '#contract/portal/posts'
+import { listNotifications } from '#contract/portal/notifications'
+import { followHappenings } from '#contract/portal/overview'
+import { takeIn } from '#contract/party-life/floating'
+import { getMember, listMembers, putMember, putStanding, revealIdentity } from '#contract/directory/members'
+import type { BodyIn } from '#contract/operation'
+import { getGathering } from '#contract/party-life/meetings'
+import { getPaper } from '#contract/portal/papers'
+import { amendGathering } from '#contract/party-life/record'
+import { getPassIssuer } from '#contract/party-life/passes'
+import { type OpenTestHouse, openTestHouse, type Person, type Problem } from '#test-app'
+import { openPool, sql, transact } from '#platform'
+import { agreed } from './approvals.ts'
+import { beginThemeDay, holdThemeDay } from './gathering.ts'
+import { memberBody, registerMembers } from './membership.ts'
+
+let home: OpenTestHouse
+/** The operator's gateway: while it is held, nothing is accepted. */
+const gateway = { held: [] as (() => void)[], isSlow: false, sent: [] as { phone: string; text: string }[] }
+const release = () => {
+  gateway.isSlow = false
+  for (const go of gateway.held.splice(0)) go()
+}
+
+beforeAll(async () => {
+  home = await openTestHouse(undefined, {
+    sms: {
+      async send(phone, text) {
+        gateway.sent.push({ phone, text })
+        if (gateway.isSlow) await new Promise<void>((go) => gateway.held.push(go))
+      },
+    },
+    proxies: ['127.0.0.1'],
+  })
+})
+afterAll(async () => {
+  release()
+  await home.close()
+})
+beforeEach(() => home.inside((ctx) => ctx.query(sql`delete from platform.attempt`)))
+
+let numbers = 0
+const number = () => `197${String((numbers += 1)).padStart(8, '0')}`
+const codeFor = (phone: string) => /\d{6,}/.exec(gateway.sent.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
+
+/** Somebody with an account; their phone signs in as a browser does and keeps its cookies. */
+async function owner() {
+  const phone = number()
+  const guard = await home.signIn('SECURITY_ADMIN', '省委')
+  const params = { organisationId: home.node('甲村党支部').id, postId: randomUUID() }
+  await guard.call(grantPost, { params, body: { phone, name: '李阿普', role: 'RECORDER', from: '2026-01-01', until: null } })
+  return phone
+}
+
+/** So many accounts, each with a number. */
+const owners = (count: number) =>
+  home.inside(async (ctx) => {
+    const phones = Array.from({ length: count }, number)
+    for (const phone of phones)
+      await home.house.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '李阿普', phone, subjectId: null })
+    return phones
+  })
+
+class Browser {
+  readonly deviceId = randomUUID()
+  readonly #cookies = new Map<string, string>()
+  readonly #from: string
+
+  constructor(from: string) {
+    this.#from = from
+  }
+
+  async ask(method: 'GET' | 'POST' | 'PUT' | 'DELETE', url: string, payload?: object) {
+    const answer = await home.house.app.inject({
+      method,
+      url: `/api${url}`,
+      remoteAddress: this.#from,
+      headers: { 'x-device-id': this.deviceId, cookie: [...this.#cookies].map(([name, value]) => `${name}=${value}`).join('; ') },
+      ...(payload === undefined ? {} : { payload }),
+    })
+    for (const cookie of [answer.headers['set-cookie'] ?? []].flat()) {
+      const [, name = '', value = ''] = /^([^=]+)=([^;]*)/.exec(cookie) ?? []
+      this.#cookies.set(name, value)
+    }
+    return { status: answer.statusCode, code: answer.json<{ code?: string }>().code }
+  }
+
+  askCode = (phone: string) => this.ask('POST', '/sign-in/code', { phone })
+  enter = (phone: string, secret: { code?: string; password?: string }) =>
+    this.ask('POST', '/sign-in', { phone, ...secret, deviceId: this.deviceId, deviceName: '' })
+
+  async enterByCode(phone: string) {
+    await this.askCode(phone)
+    return this.enter(phone, { code: codeFor(phone) })
+  }
+}
+
+describe('slow work holds no connection', () => {
+  // Was: a gateway that takes a second was waited for inside the transaction; 40 strangers held every connection, and the signed-in got 503.
+  test('40 strangers wait for a slow gateway, and neither they nor the signed-in notice', async () => {
+    const person = await home.signIn('RECORDER', '甲村党支部')
+    const phones = await owners(40)
+    gateway.isSlow = true
+    const asked = await Promise.all(phones.map((phone, n) => home.stranger.ask(requestCode, { body: { phone }, from: `10.1.0.${n}` })))
+    expect(new Set(asked.map(({ status }) => status))).toEqual(new Set([200]))
+    expect(gateway.held.length, 'the gateway has taken none yet').toBe(40)
+    expect((await person.ask(me)).status).toBe(200)
+    const waiting = () => home.inside((ctx) => ctx.query(sql`select from platform.outgoing`))
+    expect(await waiting(), 'written down until the gateway has them').toHaveLength(40)
+    release()
+    await expect.poll(waiting).toEqual([])
+  })
+
+  // Was: one queue for all; whoever had the right password stood behind 60 wrong ones for 15 seconds.
+  test('60 wrong passwords from one place delay only those who send them', async () => {
+    const phone = await owner()
+    const phone2 = new Browser('10.2.0.1')
+    expect((await phone2.enterByCode(phone)).status).toBe(200)
+    expect((await phone2.ask('PUT', '/me/password', { password: 'right password' })).status).toBe(200)
+    let done = 0
+    const wrong = Array.from({ length: 60 }, () =>
+      home.stranger
+        .ask(signIn, { body: { phone: number(), password: 'wrong', deviceId: randomUUID() }, from: '10.6.6.6' })
+        .finally(() => (done += 1)),
+    )
+    expect((await new Browser('10.2.0.2').enter(phone, { password: 'right password' })).status).toBe(200)
+    expect(done, 'served in between, not behind them').toBeLessThan(30)
+    await Promise.all(wrong)
+  })
+})
+
+describe('an owner gets in whatever strangers do', () => {
+  // Was: one budget for a number and one for an address; a thousand requests shut out everybody behind the same proxy.
+  test('a thousand code requests from the same address shut out nobody who has signed in before', async () => {
+    const phone = await owner()
+    const known = new Browser('10.3.0.1')
+    expect((await known.enterByCode(phone)).status).toBe(200)
+    await home.inside((ctx) => ctx.query(sql`update platform.attempt set count = 100000 where kind like 'code%' and kind <> 'code-known'`))
+    expect(await new Browser('10.3.0.1').askCode(phone), 'a stranger at that address').toMatchObject({ status: 429 })
+    expect((await known.ask('POST', '/sign-out')).status).toBe(200)
+    expect((await known.enterByCode(phone)).status, 'the owner, on the phone they always use').toBe(200)
+  })
+
+  // Was: twenty requests an hour from anywhere, and a new phone got no code until the next hour, fifty and it got none until the next day.
+  test('however often strangers ask for a code, its owner gets in on a new phone, and is not flooded with messages', async () => {
+    const [phone = ''] = await owners(1)
+    const statuses = new Set<number>()
+    for (let n = 0; n < 70; n += 1) statuses.add((await new Browser(`10.10.${n % 35}.1`).askCode(phone)).status)
+    expect(statuses).toEqual(new Set([200]))
+    const mine = new Browser('10.10.0.1')
+    expect((await mine.enterByCode(phone)).status).toBe(200)
+    expect(gateway.sent.filter((message) => message.phone === phone).length, 'twenty short ones and a long one').toBe(21)
+    expect((await new Browser('10.10.0.2').enter(phone, { code: codeFor(phone) })).status, 'it is spent').toBe(401)
+  })
+
+  // Was: a phone that had been signed out from elsewhere went on guessing with the budget of its owner.
+  test('a phone that its owner has signed out from elsewhere is a stranger', async () => {
+    const phone = await owner()
+    const [lost, mine] = [new Browser('10.11.0.1'), new Browser('10.11.0.2')]
+    for (const browser of [lost, mine]) expect((await browser.enterByCode(phone)).status).toBe(200)
+    const guess = (browser = lost) => browser.enter(phone, { password: 'a guess' })
+    await guess(new Browser('10.11.0.1'))
+    await home.inside((ctx) => ctx.query(sql`update platform.attempt set count = 100000 where kind like 'try%' and kind <> 'try-known'`))
+    expect((await guess()).status, 'with its own budget').toBe(401)
+    const sessions = await home.inside((ctx) =>
+      ctx.query(sql<{ id: string }>`select id from platform.session where device_id = ${lost.deviceId}`),
+    )
+    expect((await mine.ask('DELETE', `/me/sessions/${sessions[0]?.id}`)).status).toBe(200)
+    expect((await guess()).status, 'with that of strangers').toBe(429)
+  })
+
+  test('behind a proxy each is counted by their own address, and nobody may choose one', async () => {
+    const ask = (forwarded: string, remoteAddress: string) =>
+      home.house.app.inject({
+        method: 'POST',
+        url: '/api/sign-in/code',
+        headers: { 'x-forwarded-for': forwarded },
+        remoteAddress,
+        payload: { phone: number() },
+      })
+    for (const [forwarded, remote] of [
+      ['10.9.0.1', '127.0.0.1'],
+      ['10.9.0.2', '127.0.0.1'],
+      ['10.9.0.3', '203.0.113.7'],
+    ] as const)
+      expect((await ask(forwarded, remote)).statusCode).toBe(200)
+    const counted = await home.inside((ctx) =>
+      ctx.query(sql<{ count: number }>`select count from platform.attempt where kind = 'code-network'`),
+    )
+    expect(counted.map(({ count }) => count)).toEqual([1, 1, 1])
+    expect((await ask('10.9.0.99', '203.0.113.7')).statusCode, 'a stranger who names another address').toBe(200)
+    const again = await home.inside((ctx) =>
+      ctx.query(sql<{ count: number }>`select count from platform.attempt where kind = 'code-network'`),
+    )
+    expect(again.map(({ count }) => count).toSorted((a, b) => a - b)).toEqual([1, 1, 2])
+  })
+
+  // Was: ten wrong codes from anywhere locked out whoever had the right password.
+  test('ten wrong codes and passwords of strangers do not shut out the owner, nor spend the code they asked for', async () => {
+    const phone = await owner()
+    const known = new Browser('10.4.0.1')
+    await known.enterByCode(phone)
+    await known.ask('PUT', '/me/password', { password: 'right password' })
+    await known.askCode(phone)
+    const code = codeFor(phone)
+    const stranger = new Browser('10.4.0.66')
+    for (let n = 0; n < 12; n += 1) {
+      await stranger.enter(phone, { code: '000000' })
+      await stranger.enter(phone, { password: 'wrong password' })
+    }
+    expect((await known.enter(phone, { password: 'right password' })).status).toBe(200)
+    expect((await known.enter(phone, { code })).status).toBe(200)
+    expect((await new Browser('10.4.0.2').enter(phone, { password: 'right password' })).status, 'on a new device elsewhere too').toBe(200)
+  })
+
+  test('guessing from many places leads nowhere', async () => {
+    const phone = await owner()
+    let tried = 0
+    for (let n = 0; n < 60; n += 1) {
+      const { status } = await new Browser(`10.5.${n}.1`).enter(phone, { password: `guess ${n}` })
+      if (status === 401) tried += 1
+    }
+    expect(tried).toBe(20)
+  })
+})
+
+describe('a sensitive act asks for a fresh proof', () => {
+  // Was: a minute at an open phone was enough to set a first password, which its owner could neither change nor remove.
+  test('an open phone is not its owner; the owner can always take a password back', async () => {
+    const phone = await owner()
+    const open = new Browser('10.7.0.1')
+    await open.enterByCode(phone)
+    await home.inside((ctx) => ctx.query(sql`update platform.session set proven_at = platform.now() - interval '11 minutes'`))
+    home.house.services.forget()
+    expect(await open.ask('PUT', '/me/password', { password: 'a password of my own' })).toMatchObject({ status: 403, code: 'PROOF_NEEDED' })
+    expect(await open.ask('POST', '/me/proof', { code: '000000' })).toMatchObject({ status: 401 })
+    expect((await open.ask('POST', '/me/proof/code')).status).toBe(200)
+    expect((await open.ask('POST', '/me/proof', { code: codeFor(phone) })).status).toBe(200)
+    expect((await open.ask('PUT', '/me/password', { password: 'a password of my own' })).status).toBe(200)
+
+    const mine = new Browser('10.7.0.2')
+    expect((await mine.enterByCode(phone)).status).toBe(200)
+    expect((await mine.ask('DELETE', '/me/password')).status, 'without knowing it').toBe(200)
+    expect((await open.ask('GET', '/me')).status, 'and other devices are out').toBe(401)
+    expect((await new Browser('10.7.0.3').enter(phone, { password: 'a password of my own' })).status).toBe(401)
+  })
+
+  test('so says the contract of every such act', () => {
+    for (const operation of [setPassword, grantPost]) expect(operation.access).toMatchObject({ fresh: true })
+    for (const operation of [prove, requestProof, listSessions, signOut]) expect(operation.access).toEqual({ self: true })
+  })
+})
+
+/** What the members of this test are. */
+const member = { stage: 'FULL', membership: 'NORMAL', reason: '录错了' } as const
+
+describe('a post ends with the membership it follows from', () => {
+  // Was: an expelled member went on reading minutes, roster and shelf.
+  test('an expelled secretary reads nothing from the same moment; taken back, they are a member again and no secretary', async () => {
+    const branch = home.node('甲村党支部')
+    const [memberId = ''] = await home.addMembers(branch, 1)
+    const expelled = await home.signIn('BRANCH_SECRETARY', branch, { memberId })
+    const superior = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const another = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const params = { organisationId: branch.id, memberId }
+    await expelled.call(getMember, { params })
+    const put = (standing: Omit<BodyIn<typeof putStanding>, 'reason'>) =>
+      agreed(another, () => superior.call(putStanding, { params, body: { ...member, ...standing } }))
+    await put({ membership: 'TERMINATED' })
+    expect(await expelled.refusal(getMember, { params })).toMatchObject({ status: 403 })
+    expect((await expelled.call(me)).posts).toEqual([])
+    await put({})
+    expect((await expelled.call(me)).posts).toMatchObject([{ role: 'MEMBER' }])
+    // Was: “已出党” alone, which is what a secretary chooses, left everything open.
+    await put({ stage: 'FORMER' })
+    expect((await expelled.call(me)).posts).toEqual([])
+  })
+})
+
+describe('what reaches far takes two people', () => {
+  // Was: a secretary who suspended a member took the town's administrator, or the auditor of the province, out of office alone.
+  test('a branch does not end the posts of its superiors by way of the membership', async () => {
+    const [memberId = ''] = await home.addMembers('甲村党支部', 1)
+    const chief = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId })
+    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const params = { organisationId: home.node('甲村党支部').id, memberId }
+    const { version } = await secretary.call(getMember, { params })
+    const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
+    const body = memberBody({ identityNumber, membership: 'SUSPENDED', version, reason: '录错了' })
+    expect(await secretary.refusal(putMember, { params, body })).toMatchObject({
+      code: 'ASK_SUPERIOR',
+      detail: expect.stringContaining('甲镇党委的党委管理员') as string,
+      fields: [{ path: 'body.membership' }],
+    })
+    expect((await chief.call(me)).posts).toMatchObject([{ role: 'COMMITTEE_ADMIN' }])
+  })
+
+  // Was: what a member may read at a host is no office, and kept the home branch from expelling them; of two accounts of one person one was looked at.
+  test('a guest elsewhere is expelled at home at once, with every account; an office on a second account is seen too', async () => {
+    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const superior = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const expel = async (memberId: string) => {
+      const params = { organisationId: home.node('甲村党支部').id, memberId }
+      const body = { ...member, membership: 'TERMINATED' as const }
+      const alone = await secretary.ask(putStanding, { params, body })
+      if ((alone.body as Problem).code === 'ASK_SUPERIOR') return alone
+      // Was: a branch expelled somebody by one choice in a list, and nobody was told.
+      expect(alone).toMatchObject({ status: 409, body: { code: 'AGREEMENT_NEEDED' } })
+      await agreed(superior, () => secretary.call(putStanding, { params, body }))
+      return secretary.ask(putStanding, { params, body })
+    }
+    const [guest = '', two = '', officer = ''] = await home.addMembers('甲村党支部', 3)
+    const isLetIn = async (person: Person) => (await person.call(me)).posts.length
+    const away = await home.signIn('GUEST', '丙村党支部', { memberId: guest })
+    expect((await expel(guest)).status).toBe(200)
+    expect(await isLetIn(away)).toBe(0)
+
+    const accounts = [
+      await home.signIn('MEMBER', '甲村党支部', { memberId: two }),
+      await home.signIn('MEMBER', '甲村党支部', { memberId: two }),
+    ]
+    for (const account of accounts) expect(await isLetIn(account)).toBe(1)
+    expect((await expel(two)).status).toBe(200)
+    for (const account of accounts) expect(await isLetIn(account)).toBe(0)
+
+    await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId: officer })
+    await home.signIn('MEMBER', '甲村党支部', { memberId: officer })
+    expect(await expel(officer)).toMatchObject({ status: 409, body: { code: 'ASK_SUPERIOR' } })
+  })
+
+  // Was: “发展对象” in the place of “正式党员” took the membership all the same, and another number made the record somebody else's.
+  test("a branch takes nobody's vote, nor their record, by another field either", async () => {
+    const [memberId = ''] = await home.addMembers('甲村党支部', 1)
+    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const params = { organisationId: home.node('甲村党支部').id, memberId }
+    const { version } = await secretary.call(getMember, { params })
+    const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
+    const bodies = [
+      memberBody({ identityNumber, version, stage: 'APPLICANT', membership: 'NONE', joinedOn: null, fullMemberOn: null, reason: '录错了' }),
+      memberBody({ identityNumber, version, stage: 'PROBATIONARY', fullMemberOn: null, reason: '录错了' }),
+      memberBody({ version }),
+    ]
+    for (const body of bodies) expect(await secretary.refusal(putMember, { params, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+    expect(await secretary.call(getMember, { params })).toMatchObject({ version, stage: 'FULL', membership: 'NORMAL' })
+  })
+
+  // Was: the town read “王去世不再是党员” and agreed, and 李清白 was out; and whoever was to leave put it off by a new address each time.
+  test('who agrees reads the name on record, and a change of the record meanwhile hinders nothing', async () => {
+    const branch = home.node('甲村党支部')
+    const secretary = await home.signIn('BRANCH_SECRETARY', branch)
+    const identityNumber = memberBody().identityNumber
+    const [memberId = ''] = await registerMembers(secretary, branch, 1, { name: '李清白', identityNumber })
+    const params = { organisationId: branch.id, memberId }
+    const leaving = memberBody({ name: '王去世', identityNumber, membership: 'TERMINATED', version: 1, reason: '录错了' })
+    expect((await secretary.refusal(putMember, { params, body: leaving })).detail).toContain('甲村党支部的李清白（')
+    await secretary.call(putMember, { params, body: memberBody({ name: '李清白', identityNumber, address: '别处', version: 1 }) })
+    const town = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const asked = (await town.call(listAgreements)).others.find(({ about }) => about.zh.includes('李清白'))
+    await town.call(decideAgreement, { params: { agreementId: asked?.id ?? '' }, body: { agreed: true } })
+    expect(await secretary.call(getMember, { params })).toMatchObject({ name: '李清白', address: '别处', membership: 'TERMINATED' })
+  })
+
+  // Was: agreed to “add a full stop”, and done was the loss of a correction that had come meanwhile. An agreement that did nothing was good once more.
+  test('what is done is what was agreed to, once', async () => {
+    const branch = home.node('甲村党支部')
+    const [secretary, other] = [await home.signIn('BRANCH_SECRETARY', branch), await home.signIn('RECORDER', branch)]
+    const params = await holdThemeDay(other, secretary, branch)
+    const correct = (text: string, reason: string) => ({
+      params: { ...params, amendmentId: randomUUID() },
+      body: { field: 'minutes' as const, new: text, reason },
+    })
+    const [stop, votes] = [correct('学习了新党章！', '标点'), correct('学习了新党章。反对2票。', '漏记')]
+    // Was: “理由：漏记对方已经收到提醒”, two sentences as one.
+    for (const asked of [stop, votes]) {
+      const detail = expect.stringContaining(`理由：${asked.body.reason}。对方已经收到提醒`) as string
+      expect(await secretary.refusal(amendGathering, asked)).toMatchObject({ code: 'AGREEMENT_NEEDED', detail })
+    }
+    const waiting = async () => (await other.call(listAgreements)).others
+    const idOf = async (reason: string) => (await waiting()).find(({ about }) => about.zh.includes(reason))?.id ?? ''
+    await other.call(decideAgreement, { params: { agreementId: await idOf('漏记') }, body: { agreed: true } })
+    const late = { params: { agreementId: await idOf('标点') }, body: { agreed: true } }
+    expect(await other.refusal(decideAgreement, late)).toMatchObject({ code: 'STALE_VERSION' })
+    expect(await secretary.call(getGathering, { params })).toMatchObject({ minutes: '学习了新党章。反对2票。' })
+  })
+
+  // Was: one security administrator granted himself a province-wide post through his second number and read 28,670 members.
+  test('a second number gets no post that another person has not agreed to, and cannot agree itself', async () => {
+    const guard = await home.signIn('SECURITY_ADMIN', '省委')
+    const secondNumber = number()
+    const province = home.node('省委')
+    const grant = (role: 'SECURITY_ADMIN' | 'ORG_DEPARTMENT' | 'BRANCH_SECRETARY', at = province, phone = secondNumber) => {
+      const params = { organisationId: at.id, postId: randomUUID() }
+      return guard.ask(grantPost, { params, body: { phone, name: '李阿普', role, from: '2026-01-01', until: null } })
+    }
+    expect((await grant('BRANCH_SECRETARY', home.node('乙村党支部'))).status, 'of a branch to which nobody belongs yet').toBe(200)
+    for (const role of ['ORG_DEPARTMENT', 'BRANCH_SECRETARY'] as const)
+      expect(await grant(role), `${role} of the province`).toMatchObject({ status: 409, body: { code: 'AGREEMENT_NEEDED' } })
+    const second = new Browser('10.8.0.1')
+    await second.enterByCode(secondNumber)
+    expect((await second.ask('GET', `/organisations/${province.id}/members`)).status).toBe(404)
+    expect((await second.ask('GET', '/me/agreements')).status).toBe(200)
+    expect(await guard.call(listAgreements)).toMatchObject({ others: [], mine: [{ state: 'ASKED' }, { state: 'ASKED' }] })
+
+    const department = await home.signIn('ORG_DEPARTMENT', '省委')
+    const { others } = await department.call(listAgreements)
+    const [first, next] = ['组织部管理员', '支部书记'].map((role) => others.find(({ about }) => about.zh.includes(`担任省委的${role}`)))
+    const decide = (id: string | undefined, body: { agreed: boolean; reason?: string }) =>
+      department.ask(decideAgreement, { params: { agreementId: id ?? '' }, body })
+    expect(await decide(first?.id, { agreed: false }), 'a refusal says why').toMatchObject({ status: 400 })
+    expect(await decide(first?.id, { agreed: false, reason: '不认识此人' })).toMatchObject({ status: 200, body: { state: 'REFUSED' } })
+    expect(await decide(next?.id, { agreed: true })).toMatchObject({ status: 200, body: { state: 'DONE' } })
+    const posts = await home.inside((ctx) =>
+      ctx.query(sql`select from platform.post where node_id = ${province.id} and granted_by = ${guard.accountId}`),
+    )
+    expect(posts, 'one of two').toHaveLength(1)
+    // Was: granted branch by branch, the second number read the province all the same.
+    expect(await grant('BRANCH_SECRETARY', home.node('丙村党支部')), 'of a second branch').toMatchObject({ status: 409 })
+    // Was: branch by branch he read 1,242 members in three seconds, each time as the secretary whom he had made and ended alone.
+    expect(await grant('BRANCH_SECRETARY', home.node('甲村党支部'), number())).toMatchObject({
+      status: 409,
+      body: { code: 'AGREEMENT_NEEDED' },
+    })
+  })
+
+  test('those who may agree are told at once, and whoever asked hears of it', async () => {
+    const guard = await home.signIn('SECURITY_ADMIN', '省委')
+    const colleague = await home.signIn('SECURITY_ADMIN', '省委')
+    const params = { organisationId: home.node('乙县委').id, postId: randomUUID() }
+    const body = { phone: number(), name: '罗志明', role: 'ORG_DEPARTMENT' as const, from: '2026-01-01', until: null }
+    await guard.ask(grantPost, { params, body })
+    await home.catchUp()
+    const told = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
+    expect((await told(colleague)).join()).toContain('请您同意')
+    const { others } = await colleague.call(listAgreements)
+    await colleague.call(decideAgreement, { params: { agreementId: others.at(-1)?.id ?? '' }, body: { agreed: true } })
+    await home.catchUp()
+    expect(await told(guard)).toContain('已同意，并已办好')
+  })
+})
+
+describe("looking beyond one's scope leaves a trace, also when it is refused", () => {
+  // Was: 200 identity numbers tried, unlimited and unrecorded; each refusal told who is a member.
+  test('whoever tries identity numbers is stopped, and those who were looked for see it', async () => {
+    const [theirs = ''] = await home.addMembers('丙村党支部', 1)
+    const superior = await home.signIn('ORG_DEPARTMENT', '省委')
+    const { identityNumber } = await superior.call(revealIdentity, {
+      params: { organisationId: home.node('丙村党支部').id, memberId: theirs },
+      purpose: '核对',
+    })
+    const curious = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const codes: string[] = []
+    for (let n = 0; n < 12; n += 1)
+      codes.push(
+        await registerMembers(curious, home.node('甲村党支部'), 1, { identityNumber }).then(
+          String,
+          (error: Error) => /"code":"(\w+)"/.exec(error.message)?.[1] ?? '',
+        ),
+      )
+    expect(codes).toEqual([...Array.from({ length: 10 }, () => 'IDENTITY_NUMBER_TAKEN'), 'TOO_MANY_ATTEMPTS', 'TOO_MANY_ATTEMPTS'])
+    // Was: beyond the limit a number of nobody was still taken, which told them apart.
+    await expect(registerMembers(curious, home.node('甲村党支部'), 1)).rejects.toThrow('TOO_MANY_ATTEMPTS')
+    const seen = await home.signIn('MEMBER', '丙村党支部', { memberId: theirs })
+    const { items } = await seen.call(listWhoLooked)
+    // Was: each a row of its own, and a hundred of them pushed out the one that matters.
+    expect(items.filter(({ operation }) => operation === 'members.putMember').map(({ times }) => times)).toContain(10)
+  })
+
+  test('a number of a pass that is tried counts too', async () => {
+    const host = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const tried = new Set<number>()
+    for (let n = 0; n < 62; n += 1) {
+      const presented = `530602-0000-${String(n).padStart(4, '0')}`
+      const { status } = await host.ask(takeIn, {
+        params: { organisationId: home.node('甲镇党委').id, stepId: randomUUID() },
+        body: { presented, on: '2026-01-01' },
+      })
+      tried.add(status)
+    }
+    expect([...tried]).toEqual([400, 429])
+  })
+})
+
+describe('whoever asks for much waits behind themselves', () => {
+  let secretary: Person
+  let params: { organisationId: string; gatheringId: string }
+  beforeAll(async () => {
+    const branch = home.node('甲村党支部')
+    secretary = await home.signIn('BRANCH_SECRETARY', branch)
+    await home.addMembers(branch, 3)
+    params = (await beginThemeDay(secretary, branch)).params
+  })
+
+  // Was: 46 papers asked by one member filled every place; all others got 503.
+  test('46 papers of one member, and another gets theirs', async () => {
+    const other = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const ask = (person: Person) => person.ask(getPaper, { params, query: { kind: 'SIGN_IN_SHEET' } })
+    const many = Array.from({ length: 46 }, () => ask(secretary))
+    expect((await ask(other)).status).toBe(200)
+    const statuses = (await Promise.all(many)).map(({ status }) => status)
+    expect(statuses.filter((status) => status === 200).length).toBeGreaterThan(5)
+    expect(statuses.filter((status) => status === 503).length, 'the rest are asked to wait').toBeGreaterThan(20)
+  })
+
+  // Was: one picture of 49 megapixels held a place for 24 seconds.
+  test('a picture of 49 megapixels is made small, and a small one of somebody else need not wait for it', async () => {
+    const plain = (side: number) =>
+      sharp({ create: { width: side, height: side, channels: 3, background: '#888' } })
+        .png()
+        .toBuffer()
+    const [large, small] = await Promise.all([plain(7000), plain(50)])
+    const other = await home.signIn('MEMBER', '甲村党支部')
+    const put = (person: Person, body: Buffer) => person.ask(putFile, { params: { fileId: randomUUID() }, query: { name: 'a.png' }, body })
+    // Three of them, so that a slow moment on this machine does not decide who is first.
+    let done = 0
+    const before = [1, 2, 3].map(() => put(secretary, large).finally(() => done++))
+    expect((await put(other, small)).status).toBe(200)
+    expect(done).toBeLessThan(3)
+    for (const answer of await Promise.all(before)) expect(answer.status).toBe(200)
+  })
+})
+
+describe('what is signed comes from the configuration', () => {
+  // Was: without PUBLIC_URL the Host header of a request became the issuer of a signed pass.
+  test('a request cannot name the issuer', async () => {
+    const answer = await home.house.app.inject({
+      url: '/.well-known/jwt-vc-issuer',
+      headers: { host: 'evil.example', 'x-forwarded-host': 'evil.example' },
+    })
+    expect(answer.json<{ issuer: string }>().issuer).toBe('http://localhost')
+    expect(getPassIssuer.access).toEqual({ public: true })
+  })
+})
+
+describe('text and depth are judged at the door', () => {
+  const title = '主题\u0007党日\u202E\u0000'
+  // Was: a control character in a title broke the Excel file; JSON nested 5,000 deep in an act answered 500.
+  test('what nobody sees is taken out, whatever the operation; what cannot be kept is named', async () => {
+    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const put = (said: string) =>
+      home.house.app.inject({
+        method: 'PUT',
+        url: `/api/organisations/${home.node('甲村党支部').id}/gatherings/${randomUUID()}`,
+        headers: secretary.headers,
+        payload: {
+          title: said,
+          segments: [{ id: randomUUID(), kind: 'THEME_DAY' }],
+          mode: 'ONSITE',
+          plannedStart: new Date().toISOString(),
+        },
+      })
+    expect((await put(title)).json()).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.title' }] })
+    expect((await put(title.replace('\0', ''))).json()).toMatchObject({ title: '主题党日' })
+    // Was: what has no width was kept, and “曾志强” with it in was another name that nobody found.
+    const [nothing, joint] = ['\u200B\u2060\u00AD\u200D\uFE0F\u3164', '👨\u200D👩\u200D👧❤\uFE0F']
+    expect((await put(`曾${nothing}志强${joint}${nothing}`)).json()).toMatchObject({ title: `曾志强${joint}` })
+    expect((await put(nothing)).json()).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.title' }] })
+  })
+
+  test('an act with anything nested 5,000 deep is refused by name', async () => {
+    const person = await home.signIn('MEMBER', '甲村党支部')
+    const deep = `{"operation":"x","seq":1,"deviceAt":"2026-01-01T00:00:00Z","body":${'['.repeat(5000)}${']'.repeat(5000)}}`
+    const answer = await home.house.app.inject({
+      method: 'PUT',
+      url: `/api/me/acts/${randomUUID()}`,
+      headers: { ...person.headers, 'content-type': 'application/json' },
+      payload: deep,
+    })
+    expect(answer.json()).toMatchObject({ status: 400, code: 'INVALID' })
+  })
+
+  // Was: bodies were read and judged before it was known who sent them: a stranger with 16 connections stopped the whole platform.
+  test('what is too much is refused before it is read, and in a short answer', async () => {
+    const person = await home.signIn('MEMBER', '甲村党支部')
+    const fields = (count: number) => `{${Array.from({ length: count }, (_, n) => `"k${n}":1`).join()}}`
+    const send = async (url: string, payload: string, headers = {}) => {
+      const answer = await home.house.app.inject({
+        method: 'POST',
+        url,
+        headers: { 'content-type': 'application/json', ...headers },
+        payload,
+      })
+      return { status: answer.statusCode, length: answer.body.length }
+    }
+    expect(await send('/api/sign-in/code', fields(8000))).toMatchObject({ status: 413 })
+    expect(await send('/api/me/proof/code', '{"half', {}), 'unread from a stranger').toMatchObject({ status: 401 })
+    for (const count of [8000, 60_000]) {
+      const { status, length } = await send('/api/me/proof', fields(count), person.headers)
+      expect([status, length < 5000], `${length} characters`).toEqual([400, true])
+    }
+  })
+
+  // Was: files that people had sent could be read by every account of the machine.
+  test('files are for the platform alone', async () => {
+    const folder = join(home.dataDir, 'files')
+    const found = await readdir(folder, { recursive: true })
+    expect(found.length).toBeGreaterThan(0)
+    for (const name of ['', ...found]) expect((await stat(join(folder, name))).mode & 0o077, name).toBe(0)
+  })
+})
+
+describe('one person holds up nobody else', () => {
+  // Was: sixty lists of one person held every connection; everybody's lists waited for them.
+  test('sixty lists of one person wait for each other, and another gets theirs', async () => {
+    const [busy, other] = [await home.signIn('BRANCH_SECRETARY', '甲村党支部'), await home.signIn('BRANCH_SECRETARY', '乙村党支部')]
+    const pool = openPool(home.url, 'owner', 1)
+    const [locked, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+    const lock = transact(pool, async (ctx) => {
+      await ctx.query(sql`lock table platform.notification in access exclusive mode`)
+      locked.resolve()
+      await done.promise
+    })
+    await locked.promise
+    const many = Array.from({ length: 60 }, () => busy.ask(listNotifications))
+    await expect.poll(() => home.house.pool.load().total - home.house.pool.load().idle).toBeGreaterThan(2)
+    expect((await other.ask(listMembers, { params: { organisationId: home.node('乙村党支部').id } })).status).toBe(200)
+    done.resolve()
+    await lock
+    await pool.end()
+    expect(new Set((await Promise.all(many)).map(({ status }) => status)), 'none is refused').toEqual(new Set([200]))
+  })
+
+  // Was: four hundred codes for made-up numbers went first, and those of real people waited for the next minutes.
+  test('to numbers of nobody few codes leave for one place, and the answer is the same', async () => {
+    const [phone = ''] = await owners(1)
+    const ask = (to: string) => home.stranger.ask(requestCode, { body: { phone: to }, from: '10.12.0.1' })
+    const nobodys = Array.from({ length: 210 }, number)
+    const answers = [await ask(phone)]
+    for (let from = 0; from < nobodys.length; from += 70) answers.push(...(await Promise.all(nobodys.slice(from, from + 70).map(ask))))
+    expect(new Set(answers.map((answer) => JSON.stringify(answer))).size).toBe(1)
+    await expect.poll(() => gateway.sent.some((message) => message.phone === phone)).toBe(true)
+    await expect.poll(() => gateway.sent.filter((message) => nobodys.includes(message.phone)).length).toBe(200)
+  })
+
+  test('seventy codes asked from one place wait for each other at the gateway, and another leaves at once', async () => {
+    const [mine = '', ...theirs] = await owners(71)
+    const sent = () => gateway.sent.filter(({ phone }) => theirs.includes(phone)).length
+    gateway.isSlow = true
+    await Promise.all(theirs.map((phone) => home.stranger.ask(requestCode, { body: { phone }, from: '10.13.0.1' })))
+    await home.stranger.ask(requestCode, { body: { phone: mine }, from: '10.13.0.2' })
+    await expect.poll(() => codeFor(mine)).not.toBe('')
+    expect(sent()).toBeLessThan(70)
+    release()
+    await expect.poll(sent, { message: 'the rest leaves without the worker' }).toBe(70)
+  })
+})
+
+describe('over real connections', () => {
+  let port: number
+  beforeAll(async () => {
+    await home.house.app.listen({ port: 0, host: '127.0.0.1' })
+    port = (home.house.app.server.address() as AddressInfo).port
+  })
+
+  // Was: each was read as far as it came and kept, however many one person had begun.
+  test('uploads that are never finished are refused before they are read; others send theirs', async () => {
+    const [slow, other] = [await home.signIn('MEMBER', '甲村党支部'), await home.signIn('MEMBER', '甲村党支部')]
+    const send = (person: Person, length: number) => {
+      const path = `/api/files/${randomUUID()}?name=a.txt`
+      const headers = { ...person.headers, 'content-type': 'application/octet-stream', 'content-length': length }
+      const sending = request({ port, method: 'PUT', path, headers })
+      sending.on('error', () => {})
+      sending.write('x')
+      return sending
+    }
+    const answerTo = (sending: ClientRequest) =>
+      new Promise<number | undefined>((answered) => sending.once('response', (answer) => answered(answer.resume().statusCode)))
+    const megabytes = 1024 * 1024
+    const begun = [send(slow, 20 * megabytes), send(slow, 20 * megabytes), send(slow, 20 * megabytes)]
+    expect(await Promise.race(begun.map(answerTo)), 'the third').toBe(503)
+    const theirs = send(other, 2 * megabytes)
+    theirs.end(Buffer.alloc(2 * megabytes - 1, 'x'))
+    expect(await answerTo(theirs), 'read and judged').toBe(415)
+    for (const sending of begun) sending.destroy()
+    const again = async () => {
+      const sending = send(slow, 20 * megabytes)
+      sending.end(Buffer.alloc(20 * megabytes - 1, 'x'))
+      return answerTo(sending)
+    }
+    await expect.poll(again, { message: 'there is room again' }).toBe(415)
+  })
+
+  // Was: a stream went on for minutes after its listener had signed out.
+  test('a stream ends with the sign-in it began with', async () => {
+    const listener = await home.signIn('ORG_DEPARTMENT', '省委')
+    const path = followHappenings.path.replace(':organisationId', home.node('省委').id)
+    const answer = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: listener.headers })
+    expect(answer.status).toBe(200)
+    await listener.call(signOut)
+    const reader = answer.body?.getReader()
+    for (let read = await reader?.read(); read?.done === false; read = await reader?.read());
+    expect((await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: listener.headers })).status).toBe(401)
+  })
+})

@@ -1,0 +1,165 @@
+/** What one page receives. Its connection has slots of sound and picture, more as more people come; who is in a slot changes without a new offer. */
+import { randomInt } from 'node:crypto'
+import { Audio, Video } from 'node-datachannel'
+import type { Peer } from './peer.ts'
+import { askedAgain, partsOf, rtcp, types } from './rtcp.ts'
+import { withoutCandidates } from './sdp.ts'
+import type { Packet, Stream, Taker } from './uplink.ts'
+
+/** Packets that an outlet sends again in a second, and the same one how often. A page asks without pause: on a full line that would keep it full. */
+const again = { sound: 20, picture: 100, milliseconds: 50 }
+
+/** Sound or picture of a slot. Whatever stream feeds it, the page sees one whose numbers and times run on. */
+class Outlet implements Taker {
+  readonly mid: string
+  readonly #isSound: boolean
+  readonly #type: number
+  readonly #ssrc = randomInt(2, 2 ** 32)
+  readonly #send: (packet: Buffer) => boolean
+  #stream: Stream | undefined
+  /** The first packet that was taken of the stream, and what is added to its numbers; undefined: one to begin with is awaited. */
+  #from: { index: number; sequence: number; time: number; pictureId: number } | undefined
+  #last = { index: 0, sequence: randomInt(0x4000), time: 0, pictureId: 0, at: 0 }
+  #sent = { packets: 0, bytes: 0 }
+  /** When each was last sent again, in this second. */
+  #again = { second: 0, packets: 0, at: new Map<number, number>() }
+
+  constructor(peer: Peer, slot: number, isSound: boolean) {
+    this.mid = `${isSound ? 'a' : 'v'}${slot}`
+    this.#isSound = isSound
+    this.#type = isSound ? 111 : 96
+    const media = isSound ? new Audio(this.mid, 'SendOnly') : new Video(this.mid, 'SendOnly')
+    if ('addOpusCodec' in media) media.addOpusCodec(this.#type)
+    else media.addVP8Codec(this.#type)
+    media.addSSRC(this.#ssrc, `slot${slot}`, `slot${slot}`, this.mid)
+    this.#send = peer.add(media, (compound) => this.#hear(compound))
+  }
+
+  feed(stream: Stream | undefined): void {
+    if (stream === this.#stream) return
+    this.#stream?.takers.delete(this)
+    if (this.#from !== undefined) this.#last.at = performance.now()
+    this.#stream = stream
+    this.#from = undefined
+    stream?.takers.add(this)
+    stream?.askKeyFrame()
+  }
+
+  take(packet: Packet): void {
+    const last = this.#last
+    const isFirst = this.#from === undefined
+    if (isFirst && !packet.isEntry) return this.#stream?.askKeyFrame()
+    const from = (this.#from ??= {
+      index: packet.index,
+      sequence: last.sequence + 1 - packet.index,
+      time: last.time + Math.round((20 + performance.now() - last.at) * (this.#isSound ? 48 : 90)) - packet.time,
+      pictureId: last.pictureId + 1 - packet.pictureId,
+    })
+    if (!this.#pass(packet) && isFirst) {
+      this.#from = undefined
+      return
+    }
+    if (!isFirst && packet.index <= last.index) return
+    last.index = packet.index
+    last.sequence = (packet.index + from.sequence) & 0xffff
+    last.time = (packet.time + from.time) >>> 0
+    if (packet.pictureIdAt > 0) last.pictureId = (packet.pictureId + from.pictureId) & 0x7fff
+  }
+
+  #pass({ bytes, index, time, pictureId, pictureIdAt }: Packet): boolean {
+    const from = this.#from
+    if (from === undefined || index < from.index) return false
+    bytes[1] = ((bytes[1] ?? 0) & 0x80) | this.#type
+    bytes.writeUInt16BE((index + from.sequence) & 0xffff, 2)
+    bytes.writeUInt32BE((time + from.time) >>> 0, 4)
+    bytes.writeUInt32BE(this.#ssrc, 8)
+    if (pictureIdAt > 0) bytes.writeUInt16BE(0x8000 | ((pictureId + from.pictureId) & 0x7fff), pictureIdAt)
+    this.#sent.packets += 1
+    this.#sent.bytes += bytes.length - 12
+    return this.#send(bytes)
+  }
+
+  takeClock(seconds: number, fraction: number, time: number): void {
+    if (this.#from === undefined) return
+    this.#send(rtcp(types.senderReport, 0, [this.#ssrc, seconds, fraction, time + this.#from.time, this.#sent.packets, this.#sent.bytes]))
+  }
+
+  /** The page has lost packets, or cannot go on without a key frame. */
+  #hear(compound: Buffer): void {
+    for (const { type, count, part } of partsOf(compound)) {
+      if (part.readUInt32BE(8) !== this.#ssrc || count !== 1) continue
+      if (type === types.payload) this.#stream?.askKeyFrame()
+      if (type === types.transport) for (const sequence of askedAgain(part)) this.#sendAgain(sequence)
+    }
+  }
+
+  #sendAgain(sequence: number): void {
+    const now = performance.now()
+    if (Math.floor(now / 1000) !== this.#again.second) this.#again = { second: Math.floor(now / 1000), packets: 0, at: new Map() }
+    const packet = this.#stream?.find(this.#last.index - ((this.#last.sequence - sequence) & 0xffff))
+    if (packet === undefined || now - (this.#again.at.get(sequence) ?? -Infinity) < again.milliseconds) return
+    if (this.#again.packets++ >= (this.#isSound ? again.sound : again.picture)) return
+    this.#again.at.set(sequence, now)
+    this.#pass(packet)
+  }
+}
+
+export interface Fed {
+  seat: string
+  sound: Stream
+  picture: Stream | undefined
+}
+
+export class Down {
+  readonly peer: Peer
+  readonly #tell: (what: { sdp?: string; mids: Record<string, string> }) => void
+  readonly #slots: { seat: string | undefined; sound: Outlet; picture: Outlet }[] = []
+  #wanted: Fed[] = []
+  #awaitsAnswer = false
+  #offers = 0
+
+  constructor(peer: Peer, tell: (what: { sdp?: string; mids: Record<string, string> }) => void) {
+    this.peer = peer
+    this.#tell = tell
+  }
+
+  async want(wanted: Fed[]): Promise<void> {
+    this.#wanted = wanted
+    if (this.#awaitsAnswer) return
+    const grows = wanted.length > this.#slots.length
+    for (let slot = this.#slots.length; slot < wanted.length; slot++)
+      this.#slots.push({ seat: undefined, sound: new Outlet(this.peer, slot, true), picture: new Outlet(this.peer, slot, false) })
+    const mids = this.#seat(wanted)
+    if (!grows && this.#offers !== 1) return this.#tell({ mids })
+    this.#awaitsAnswer = true
+    const sdp = await this.peer.describe('offer')
+    // Only the second says where to call. A page that called while its first answer was being read would be refused, one in some hundred.
+    this.#tell({ sdp: ++this.#offers === 1 ? withoutCandidates(sdp) : sdp, mids })
+  }
+
+  answer(sdp: string): Promise<void> {
+    this.peer.take(sdp, 'answer')
+    this.#awaitsAnswer = false
+    return this.want(this.#wanted)
+  }
+
+  /** Whoever has a slot keeps it. */
+  #seat(wanted: readonly Fed[]): Record<string, string> {
+    const mids: Record<string, string> = {}
+    const standing = wanted.filter(({ seat }) => !this.#slots.some((slot) => slot.seat === seat))
+    for (const slot of this.#slots) {
+      const fed = wanted.find(({ seat }) => seat === slot.seat) ?? standing.shift()
+      slot.seat = fed?.seat
+      slot.sound.feed(fed?.sound)
+      slot.picture.feed(fed?.picture)
+      if (fed !== undefined) mids[slot.sound.mid] = fed.seat
+      if (fed?.picture !== undefined) mids[slot.picture.mid] = fed.seat
+    }
+    return mids
+  }
+
+  close(): void {
+    this.#seat([])
+    this.peer.close()
+  }
+}

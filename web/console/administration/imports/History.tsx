@@ -1,0 +1,81 @@
+/** The user's imports in the current post, newest first. */
+import { Button, Table } from 'antd'
+import { useState } from 'react'
+import { Link } from 'wouter'
+import {
+  type ImportKind,
+  importKinds,
+  type ImportState,
+  importStates,
+  type ImportSummary,
+  listImports,
+} from '#contract/administration/imports'
+import { showMoment } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { usePages } from '../../../shared/query.ts'
+import { Failed } from '../../../shared/states.tsx'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { SearchField } from '../../ui/field/SearchField.tsx'
+import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { useCountsText } from './parts.tsx'
+
+const tones: Partial<Record<ImportState, Tone>> = { IMPORTED: 'ok', STOPPED: 'late', UNDONE: 'calm', DISCARDED: 'calm' }
+
+export function History() {
+  const t = useT()
+  const language = useLanguage()
+  const countsText = useCountsText()
+  const [q, setQ] = useState('')
+  const [kind, setKind] = useState<ImportKind>()
+  const asked = usePages(listImports, { query: { q, limit: 20, ...(kind === undefined ? {} : { kind }) } })
+  return (
+    <div className="import-history">
+      <div className="buttons">
+        <SearchField label={t('imports.history.search')} value={q} onSearch={setQ} />
+        <Choice<ImportKind>
+          aria-label={t('imports.history.filter')}
+          value={kind ?? ''}
+          none={t('imports.history.allKinds')}
+          options={importKinds}
+          nameOf={(each) => t(importKinds.words[each])}
+          onChoose={setKind}
+        />
+      </div>
+      {asked.error ? (
+        <Failed problem={asked.error} retry={() => void asked.refetch()} />
+      ) : (
+        <Table<ImportSummary>
+          size="small"
+          rowKey="id"
+          loading={asked.isPending}
+          pagination={false}
+          locale={{ emptyText: t('imports.history.empty') }}
+          dataSource={asked.data?.items ?? []}
+          columns={[
+            {
+              title: t('imports.fileName'),
+              render: (_, { id, fileName }) => (
+                <Link href={`/imports?import=${id}`} onClick={({ currentTarget }) => currentTarget.closest('.page')?.scrollTo(0, 0)}>
+                  {fileName}
+                </Link>
+              ),
+            },
+            { title: t('imports.kind'), render: (_, row) => t(importKinds.words[row.kind]) },
+            { title: t('imports.target'), dataIndex: 'organisationName' },
+            { title: t('imports.history.uploadedAt'), render: (_, { uploadedAt }) => showMoment(uploadedAt, language) },
+            {
+              title: t('imports.state'),
+              render: (_, { state }) => <Mark tone={tones[state] ?? 'wait'}>{t(importStates.words[state])}</Mark>,
+            },
+            { title: t('imports.rows.outcome'), render: (_, row) => countsText(row) },
+          ]}
+        />
+      )}
+      {asked.hasNextPage && (
+        <Button loading={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+          {t('imports.history.more')}
+        </Button>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,37 @@
+import { UploadOutlined } from '@ant-design/icons'
+import { Button } from 'antd'
+import { useLocation } from 'wouter'
+import { type ImportKind, importKinds, importPermissions } from '#contract/administration/imports'
+import { useT } from '../../../shared/i18n.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import './translations.ts'
+
+export interface ImportTarget {
+  kind: ImportKind
+  /** The organisation or agency that the file is imported into. */
+  organisationId: string
+  /** For the kind `registers`, the key of the register. */
+  variant?: string | undefined
+}
+
+/** Whether the current post may import a kind into an organisation. The server decides; this only hides what it would refuse. */
+export function useMayImport(): (kind: ImportKind, organisationId: string) => boolean {
+  const may = useMay()
+  const { me } = useSession()
+  return (kind, organisationId) => me.zone !== 'intranet' && may('import:records') && may(importPermissions[kind], organisationId)
+}
+
+/** Opens 数据导入 with the kind and target chosen. Renders nothing for a post that may not import them. */
+export function ImportButton({ kind, organisationId, variant }: ImportTarget) {
+  const t = useT()
+  const [, navigate] = useLocation()
+  const mayImport = useMayImport()
+  if (!mayImport(kind, organisationId)) return null
+  const query = new URLSearchParams({ kind, organisation: organisationId, ...(variant === undefined ? {} : { variant }) })
+  return (
+    <Button icon={<UploadOutlined aria-hidden />} onClick={() => navigate(`/imports?${query}`)}>
+      {t('imports.button', { kind: t(importKinds.words[kind]) })}
+    </Button>
+  )
+}

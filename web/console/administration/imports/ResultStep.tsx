@@ -1,0 +1,92 @@
+/** Progress of the commit or undo, and the result of each row. */
+import { Alert, Button, Result } from 'antd'
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { cancelImport, commitImport, dismissImport, type ImportDetail, importStates, undoImport } from '#contract/administration/imports'
+import { showDay } from '../../../shared/dates.ts'
+import { call } from '../../../shared/client.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useWork } from '../../../shared/query.ts'
+import { Ask } from '../../ui/field/Ask.tsx'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { FailedRowsButton, Notices, StepProgress, useCountsText } from './parts.tsx'
+import { RowsTable } from './RowsTable.tsx'
+
+export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRestart: () => void }) {
+  const t = useT()
+  const language = useLanguage()
+  const countsText = useCountsText()
+  const [isAskingUndo, setAskingUndo] = useState(false)
+  const working = useWork((work: () => Promise<unknown>) => work())
+  const start = (work: () => Promise<unknown>) => () =>
+    void working.run(work).then(
+      () => setAskingUndo(false),
+      () => {},
+    )
+  const { state, counts, nextStep, expiresOn, version } = detail
+  const params = { importId: detail.id }
+  if (state === 'IMPORTING' || state === 'UNDOING')
+    return (
+      <>
+        <StepProgress summary={detail} />
+        <Refusal problem={working.problem} />
+        <div className="buttons">
+          {state === 'IMPORTING' && <Button onClick={start(() => call(cancelImport, { params }))}>{t('imports.result.stop')}</Button>}
+          <span className="quiet">{t('imports.result.background')}</span>
+        </div>
+      </>
+    )
+  const hasRows = expiresOn !== null
+  const leftRows = state === 'STOPPED' || (state === 'IMPORTED' && counts.failed > 0)
+  const status = state === 'DISCARDED' ? 'info' : leftRows || counts.kept > 0 || detail.stopReason !== null ? 'warning' : 'success'
+  const buttons = (
+    <div className="buttons">
+      {hasRows && state === 'STOPPED' && (
+        <Button type="primary" onClick={start(() => call(commitImport, { params, body: { version } }))}>
+          {t('imports.result.resume')}
+        </Button>
+      )}
+      <Button type={state === 'STOPPED' ? 'default' : 'primary'} onClick={onRestart}>
+        {t('imports.result.another')}
+      </Button>
+      {hasRows && <FailedRowsButton summary={detail} />}
+      {hasRows && leftRows && !detail.dismissed && (
+        <Button onClick={start(() => call(dismissImport, { params }))}>{t('imports.result.dismiss')}</Button>
+      )}
+      {hasRows && counts.added + counts.changed + counts.kept > 0 && (
+        <Button danger onClick={() => setAskingUndo(true)}>
+          {t('imports.undo.button')}
+        </Button>
+      )}
+    </div>
+  )
+  return (
+    <>
+      <Result status={status} title={t(importStates.words[state])} subTitle={countsText(detail)} extra={buttons} />
+      {isAskingUndo && (
+        <Ask
+          label={t('imports.undo.button')}
+          act={t('imports.undo.confirm')}
+          keep={t('imports.back')}
+          busy={working.busy}
+          onAct={start(() => call(undoImport, { params }))}
+          onKeep={() => setAskingUndo(false)}
+        >
+          {t('imports.undo.effect')}
+        </Ask>
+      )}
+      <Refusal problem={working.problem} />
+      {nextStep && (
+        <Alert
+          type="info"
+          showIcon
+          title={t(nextStep.message)}
+          action={nextStep.href !== null && <Link href={nextStep.href.replace(/^\/console(?=\/)/, '')}>{t('imports.result.next')}</Link>}
+        />
+      )}
+      {hasRows && <Notices importId={detail.id} />}
+      {hasRows && <RowsTable key={state} detail={detail} />}
+      <p className="quiet">{hasRows ? t('imports.result.expires', { day: showDay(expiresOn, language) }) : t('imports.result.deleted')}</p>
+    </>
+  )
+}

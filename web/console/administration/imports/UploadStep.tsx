@@ -1,0 +1,52 @@
+import { DownloadOutlined, InboxOutlined } from '@ant-design/icons'
+import { Button, Upload } from 'antd'
+import { getImportTemplate, importRetentionDays, maxImportBytes, uploadImport } from '#contract/administration/imports'
+import { call, callForFile, Problem } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useWork } from '../../../shared/query.ts'
+import { useFile } from '../../../shared/download.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import type { ImportTarget } from './ImportButton.tsx'
+
+const megabytes = maxImportBytes / 2 ** 20
+
+/** Offers the template and takes the file. */
+export function UploadStep({ kind, organisationId, variant, onUploaded }: ImportTarget & { onUploaded: (importId: string) => void }) {
+  const t = useT()
+  const query = { kind, ...(variant === undefined ? {} : { variant }) }
+  const template = useFile<true>(() => callForFile(getImportTemplate, { query }))
+  const uploading = useWork(async (file: File) => {
+    if (file.size > maxImportBytes) throw new Problem('TOO_LARGE', 413, t('imports.upload.tooLarge', { megabytes }))
+    const params = { organisationId, importId: newId() }
+    await call(uploadImport, { params, query: { ...query, name: Array.from(file.name).slice(-200).join('') }, body: file })
+    onUploaded(params.importId)
+  })
+  return (
+    <>
+      <div className="buttons">
+        <Button icon={<DownloadOutlined aria-hidden />} loading={template.taking !== undefined} onClick={() => template.take(true)}>
+          {t('imports.upload.template')}
+        </Button>
+        <span className="quiet">{t('imports.upload.ownFile')}</span>
+      </div>
+      <Upload.Dragger
+        accept=".xlsx,.xls,.csv"
+        showUploadList={false}
+        hasControlInside={false}
+        disabled={uploading.busy}
+        beforeUpload={(file) => {
+          uploading.run(file).catch(() => {})
+          return false
+        }}
+      >
+        <p className="ant-upload-drag-icon">
+          <InboxOutlined aria-hidden />
+        </p>
+        <p className="ant-upload-text">{t(uploading.busy ? 'imports.upload.reading' : 'imports.upload.choose')}</p>
+        <p className="quiet">{t('imports.upload.limits', { megabytes, days: importRetentionDays })}</p>
+      </Upload.Dragger>
+      <Refusal problem={uploading.problem ?? template.problem} />
+    </>
+  )
+}

@@ -1,0 +1,147 @@
+/** The wizard's first three steps, opened by the one-time link before anybody can sign in. They are saved together. */
+import { Alert, Button, Form, Input, Result } from 'antd'
+import { useMemo, useState } from 'react'
+import { signIn } from '#contract/portal/identity'
+import type { BodyOf } from '#contract/operation'
+import { getSetupOptions, initialise, putLogo } from '#contract/administration/setup'
+import { Logo } from '../../../shared/branding.tsx'
+import { call } from '../../../shared/client.ts'
+import { deviceId, keep } from '../../../shared/device.ts'
+import { setLanguage, useLanguage, useT, wordsOf } from '../../../shared/i18n.ts'
+import { useOperation, useWork } from '../../../shared/query.ts'
+import { Failed, Loading } from '../../../shared/states.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { AdministratorFields, offeredRoles } from './AdministratorFields.tsx'
+import { LogoPicker } from './LogoPicker.tsx'
+import { type Area, TopFields } from './TopFields.tsx'
+import { steps, Wizard } from './Wizard.tsx'
+
+type Organisation = BodyOf<typeof initialise>['organisation']
+
+interface Values extends Omit<Organisation, 'areaCode'> {
+  areaPath: string[]
+  goLiveOn: string
+  displayName: string
+  administrators: { name: string; phone: string; password: string }[]
+}
+
+/** Saves the three steps, signs the first administrator in, and opens the next step. */
+async function submit(secret: string, values: Values, logo: File | undefined): Promise<void> {
+  const { nameFull, shortName, kind, sector, areaPath, goLiveOn, displayName } = values
+  const administrators = values.administrators.map(({ name, phone, password }, index) => ({
+    role: offeredRoles[index] ?? 'AUDITOR',
+    name,
+    phone,
+    password,
+  }))
+  const organisation = { nameFull, shortName, kind, sector: kind === 'LOCAL_COMMITTEE' ? 'GOV' : sector, areaCode: areaPath.at(-1) ?? '' }
+  const { organisationId } = await call(initialise, { secret, body: { organisation, goLiveOn, displayName, administrators } })
+  let next = 'sms'
+  try {
+    const { phone = '', password = '' } = administrators[0] ?? {}
+    keep('post', null)
+    const me = await call(signIn, { body: { phone, password, deviceId: deviceId() } })
+    keep('post', me.posts[0]?.id ?? null)
+    if (logo !== undefined) await call(putLogo, { params: { organisationId }, body: logo })
+  } catch {
+    // The link is used up by now, so the wizard goes on: it asks for a sign-in if needed, and then for the logo.
+    next = 'branding'
+  }
+  location.replace(`/console/setup?step=${next}`)
+}
+
+function FirstSteps({ token, areas }: { token: string; areas: readonly Area[] }) {
+  const t = useT()
+  const today = useToday()
+  const [form] = Form.useForm<Values>()
+  const [index, setIndex] = useState(0)
+  const [logo, setLogo] = useState<File>()
+  const preview = useMemo(() => logo && URL.createObjectURL(logo), [logo])
+  const saving = useWork((values: Values) => submit(token, values, logo))
+  const step = steps[index] ?? 'top'
+
+  /** Fills in the usual names of a local committee, unless the user has typed their own. */
+  function suggestNames({ name, shortName }: Area): void {
+    const suggestions = { nameFull: name, shortName, displayName: shortName }
+    for (const field of ['nameFull', 'shortName', 'displayName'] as const) {
+      const value = wordsOf(`setup.suggestedNames.${field}`).zh.replace('{{area}}', suggestions[field])
+      if (!form.isFieldTouched(field)) form.setFields([{ name: field, value, errors: [], touched: false }])
+    }
+  }
+
+  return (
+    <Wizard step={step} isDone={(each) => steps.indexOf(each) < index}>
+      <Form
+        form={form}
+        className="wizard-form"
+        layout="vertical"
+        scrollToFirstError={{ focus: true }}
+        initialValues={{ kind: 'LOCAL_COMMITTEE', sector: 'GOV', goLiveOn: today, administrators: [{}, {}] }}
+        onFinish={() =>
+          step === 'administrators' ? void saving.run(form.getFieldsValue(true) as Values).catch(() => {}) : setIndex(index + 1)
+        }
+      >
+        {step === 'top' && <TopFields areas={areas} onArea={suggestNames} />}
+        {step === 'branding' && (
+          <>
+            <Form.Item name="displayName" label={t('setup.displayName')} rules={[{ required: true, whitespace: true, max: 16 }]}>
+              <Input />
+            </Form.Item>
+            <Form.Item label={t('setup.logo.label')} extra={t('setup.logo.hint')}>
+              <LogoPicker
+                preview={preview === undefined ? <Logo size={56} /> : <img src={preview} alt="" height="56" />}
+                onPick={setLogo}
+                onRemove={logo && (() => setLogo(undefined))}
+              />
+            </Form.Item>
+          </>
+        )}
+        {step === 'administrators' && <AdministratorFields />}
+        {saving.problem && (
+          <Form.Item>
+            <Alert type="error" showIcon title={saving.problem.fields.map(({ message }) => message).join(' ') || saving.problem.message} />
+          </Form.Item>
+        )}
+        <div className="wizard-buttons">
+          {index > 0 && <Button onClick={() => setIndex(index - 1)}>{t('setup.previous')}</Button>}
+          <Button type="primary" htmlType="submit" loading={saving.busy}>
+            {t(step === 'administrators' ? 'setup.create' : 'setup.next')}
+          </Button>
+        </div>
+      </Form>
+    </Wizard>
+  )
+}
+
+/** @param token from the link that `npm run setup` prints */
+export function FirstRun({ token }: { token: string }) {
+  const t = useT()
+  const other = useLanguage() === 'zh' ? 'en' : 'zh'
+  const { data, error, refetch } = useOperation(getSetupOptions, { secret: token }, { staleTime: Infinity })
+  return (
+    <main className="first-run">
+      <header className="apart">
+        <h1>
+          <Logo size={40} /> {t('console.page.setup')}
+        </h1>
+        <Button lang={other} onClick={() => void setLanguage(other)}>
+          {t('console.language.other')}
+        </Button>
+      </header>
+      {data !== undefined ? (
+        <FirstSteps token={token} areas={data.areas} />
+      ) : error?.code === 'SETUP_LINK_INVALID' ? (
+        <Result
+          status="warning"
+          title={t('setup.linkInvalid')}
+          subTitle={error.message}
+          extra={<Button href="/console">{t('setup.toSignIn')}</Button>}
+        />
+      ) : error ? (
+        <Failed problem={error} retry={() => void refetch()} />
+      ) : (
+        <Loading />
+      )}
+    </main>
+  )
+}

@@ -1,0 +1,292 @@
+/** 述职评议: its plan, the secretaries with the report of one beside them, and the one button that takes it on. */
+import { Button } from 'antd'
+import { type ReactNode, useState } from 'react'
+import type { z } from 'zod'
+import {
+  type Appraisal,
+  appraisalStates,
+  type BandVotes,
+  getAppraisal,
+  moveAppraisal,
+  putAppraisal,
+  putComment,
+} from '#contract/appraisal/appraisals'
+import { bands } from '#contract/appraisal/assessments'
+import { FromRecords, VotesShown } from '../../../shared/appraisal/assessments/appraisal/parts.tsx'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Ask } from '../../ui/field/Ask.tsx'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { DayField } from '../../ui/field/DayField.tsx'
+import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { LongText } from '../../ui/field/LongText.tsx'
+import { NumberField } from '../../ui/field/NumberField.tsx'
+import { type Person, PersonField } from '../../ui/field/PersonField.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { Beside } from '../../ui/list/SplitView.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Chosen, WithAssessment } from './Chosen.tsx'
+
+type Held = z.output<typeof Appraisal>
+type Report = Held['reports'][number]
+type Band = (typeof bands)[number]
+type Paper = Record<string, z.output<typeof BandVotes>>
+interface Props {
+  params: Chosen['params']
+  held: Held
+}
+
+const followMilliseconds = 5000
+const noVotes = { GOOD: 0, FAIRLY_GOOD: 0, AVERAGE: 0, POOR: 0 }
+
+export const AppraisalPage = () => <WithAssessment>{({ params }) => <Whole params={params} />}</WithAssessment>
+
+function Whole({ params }: Pick<Props, 'params'>) {
+  const asked = useOperation(getAppraisal, { params }, { refetchInterval: followMilliseconds })
+  return (
+    <Answer asked={asked}>
+      {({ appraisal }) => (appraisal ? <Running params={params} held={appraisal} /> : <Plan params={params} />)}
+    </Answer>
+  )
+}
+
+function Plan({ params, held, onDone }: Pick<Props, 'params'> & { held?: Held; onDone?: () => void }) {
+  const t = useT()
+  const [focus, setFocus] = useState(held?.focus ?? '')
+  const [meetsOn, setMeetsOn] = useState(held?.meetsOn ?? null)
+  const [voters, setVoters] = useState<Person[]>(held?.voters ?? [])
+  const [version] = useState(held?.version)
+  const { run, busy, problem } = useAction(putAppraisal)
+  const body = { focus, meetsOn: meetsOn ?? '', voterIds: voters.map(({ id }) => id), version }
+  return (
+    <section className="card stack appraisal-plan">
+      <p className="quiet">{t('appraisal.about')}</p>
+      <Field label={t('appraisal.meetsOn')} wrong={problem?.of('body.meetsOn')}>
+        <DayField value={meetsOn} onDay={setMeetsOn} />
+      </Field>
+      <Field label={t('appraisal.focus')} wrong={problem?.of('body.focus')}>
+        <LongText value={focus} onText={setFocus} maxLength={500} />
+      </Field>
+      <Field label={t('appraisal.voters')} hint={t('appraisal.votersHint')}>
+        <PersonField
+          organisationId={params.organisationId}
+          value={null}
+          onPerson={(person) => person && setVoters([...voters.filter(({ id }) => id !== person.id), person])}
+        />
+      </Field>
+      <div className="appraisal-voters">
+        {voters.map(({ id, name }) => (
+          <Button
+            key={id}
+            size="small"
+            aria-label={t('appraisal.remove', { name })}
+            onClick={() => setVoters(voters.filter((each) => each.id !== id))}
+          >
+            {name} ×
+          </Button>
+        ))}
+      </div>
+      <Refusal problem={problem} except={['body.meetsOn', 'body.focus']} />
+      <div className="buttons">
+        <Button type="primary" loading={busy} onClick={() => void run({ params, body }).then(onDone, () => {})}>
+          {t(held ? 'appraisal.save' : 'appraisal.call')}
+        </Button>
+        {onDone && <Button onClick={onDone}>{t('appraisal.back')}</Button>}
+      </div>
+    </section>
+  )
+}
+
+function Running({ params, held }: Props) {
+  const t = useT()
+  const language = useLanguage()
+  const address = useAddress()
+  const [planning, setPlanning] = useState(false)
+  const [paper, setPaper] = useState<Paper>()
+  const { state, reports, voters, tokens, ballots, without } = held
+  if (planning) return <Plan params={params} held={held} onDone={() => setPlanning(false)} />
+  const open = reports.find(({ memberId }) => memberId === address.get('secretary'))
+  const isWritten = (text: string) => (
+    <Mark tone={text === '' ? 'calm' : 'ok'}>{t(text === '' ? 'appraisal.unwritten' : 'appraisal.written')}</Mark>
+  )
+  const tally = (band: Band, { memberId, name, votes }: Report) =>
+    state === 'DURING' ? (
+      <NumberField
+        aria-label={`${name} ${t(bands.words[band])}`}
+        min={0}
+        precision={0}
+        controls={false}
+        size="small"
+        value={paper?.[memberId]?.[band] ?? null}
+        onChange={(count) => setPaper({ ...paper, [memberId]: { ...noVotes, ...paper?.[memberId], [band]: count ?? 0 } })}
+      />
+    ) : (
+      (votes?.[band] ?? '—')
+    )
+  const tallies = bands.map((band) => ({
+    key: band,
+    title: t(bands.words[band]),
+    number: true,
+    cell: (report: Report) => tally(band, report),
+  }))
+  const columns: Column<Report>[] = [
+    { key: 'unit', title: t('appraisal.unit'), cell: ({ unitName }) => unitName },
+    { key: 'name', title: t('appraisal.secretary'), cell: ({ name }) => name },
+    state === 'BEFORE'
+      ? { key: 'words', title: t('appraisal.words'), cell: ({ words }) => isWritten(words) }
+      : { key: 'comment', title: t('appraisal.comment'), cell: ({ comment }) => isWritten(comment) },
+    ...(state === 'BEFORE' || (state === 'DURING' && paper === undefined) ? [] : tallies),
+    ...(state === 'AFTER' || state === 'TOLD'
+      ? [{ key: 'band', title: t('appraisal.band'), cell: ({ band }: Report) => (band === null ? '—' : t(bands.words[band])) }]
+      : []),
+  ]
+  const onPaper = voters.filter(({ hasAccount }) => !hasAccount).map(({ name }) => name)
+  return (
+    <Beside
+      list={
+        <section className="stack">
+          <ol className="appraisal-steps">
+            {appraisalStates.map((each) => (
+              <li key={each} aria-current={each === state ? 'step' : undefined}>
+                {t(appraisalStates.words[each])}
+              </li>
+            ))}
+          </ol>
+          <p>
+            {t('appraisal.plan', { day: showDay(held.meetsOn, language), reports: reports.length, voters: voters.length })}
+            {state === 'DURING' && t('appraisal.inBoxNow', { tokens, ballots: ballots ?? '?' })}
+          </p>
+          {without.length > 0 && <p className="note">{t('appraisal.without', { names: without.join(', ') })}</p>}
+          {onPaper.length > 0 && ['BEFORE', 'DURING'].includes(state) && (
+            <p className="note">{t('appraisal.onPaper', { names: onPaper.join(', ') })}</p>
+          )}
+          <Step params={params} held={held} paper={paper ?? {}}>
+            {state === 'BEFORE' && <Button onClick={() => setPlanning(true)}>{t('appraisal.change')}</Button>}
+            {state === 'DURING' && paper === undefined && <Button onClick={() => setPaper({})}>{t('appraisal.enterPaper')}</Button>}
+          </Step>
+          <Rows
+            label={t('appraisal.title')}
+            columns={columns}
+            rows={reports}
+            idOf={({ memberId }) => memberId}
+            openId={open?.memberId}
+            onOpen={({ memberId }) => address.set({ secretary: memberId })}
+          />
+        </section>
+      }
+      record={
+        open
+          ? {
+              key: `${open.memberId} ${state}`,
+              title: `${open.name} · ${open.unitName}`,
+              body: <One params={params} held={held} report={open} />,
+            }
+          : null
+      }
+      onClose={() => address.set({ secretary: undefined })}
+    />
+  )
+}
+
+function Step({ params, held: { state }, paper, children }: Props & { paper: Paper; children: ReactNode }) {
+  const t = useT()
+  const [asking, ask] = useState<'step' | 'withoutPhones'>()
+  const { run, busy, problem } = useAction(moveAppraisal)
+  if (state === 'TOLD') return null
+  const to = ({ BEFORE: 'DURING', DURING: 'AFTER', AFTER: 'TOLD' } as const)[state]
+  const what = asking === 'withoutPhones' ? asking : to
+  const body = {
+    to,
+    paper: Object.entries(paper).map(([memberId, votes]) => ({ memberId, votes })),
+    withoutPhones: asking === 'withoutPhones',
+  }
+
+  function act() {
+    ask(undefined)
+    run({ params, body }).catch(() => {})
+  }
+
+  if (asking !== undefined)
+    return (
+      <Ask
+        label={t(`appraisal.to.${what}`)}
+        act={t(`appraisal.to.${what}`)}
+        keep={t('appraisal.back')}
+        busy={busy}
+        onAct={act}
+        onKeep={() => ask(undefined)}
+      >
+        <p>{t(`appraisal.follows.${what}`)}</p>
+      </Ask>
+    )
+  return (
+    <>
+      <Refusal problem={problem} />
+      <div className="buttons">
+        <Button type="primary" loading={busy} onClick={() => ask('step')}>
+          {t(`appraisal.to.${to}`)}
+        </Button>
+        {['TOO_FEW_BALLOTS', 'BALLOTS_FORGED'].includes(problem?.code ?? '') && (
+          <Button onClick={() => ask('withoutPhones')}>{t('appraisal.to.withoutPhones')}</Button>
+        )}
+        {children}
+      </div>
+    </>
+  )
+}
+
+function One({ params, held: { state }, report }: Props & { report: Report }) {
+  const t = useT()
+  const [changed, setChanged] = useState<Partial<Pick<Report, 'remark' | 'comment' | 'band' | 'version'>>>()
+  const { run, busy, problem } = useAction(putComment)
+  const { remark, comment, band, version } = { ...report, ...changed }
+  const change = (part: typeof changed) => setChanged({ version, ...changed, ...part })
+  const name = state === 'BEFORE' ? 'remark' : 'comment'
+  const save = () => run({ params: { ...params, secretaryId: report.memberId }, body: { remark, comment, band, version } })
+  return (
+    <div className="stack">
+      <p className="appraisal-words">{report.words || t(state === 'BEFORE' ? 'appraisal.unwritten' : 'appraisal.spoken')}</p>
+      <FromRecords facts={report.facts} open />
+      {(state === 'AFTER' || state === 'TOLD') && <VotesShown votes={report.votes} />}
+      {state === 'TOLD' ? (
+        <p className="appraisal-words">{comment}</p>
+      ) : (
+        <>
+          <Field label={t(`appraisal.${name}`)} wrong={problem?.of(`body.${name}`)}>
+            <LongText value={name === 'remark' ? remark : comment} lines={4} onText={(text) => change({ [name]: text })} />
+          </Field>
+          {state === 'AFTER' && (
+            <Field label={t('appraisal.band')}>
+              <Choice
+                value={band ?? ''}
+                none="—"
+                options={bands}
+                nameOf={(each) => t(bands.words[each])}
+                onChoose={(each) => change({ band: each ?? null })}
+              />
+            </Field>
+          )}
+          <Refusal problem={problem} except={[`body.${name}`]} />
+          <div className="buttons">
+            <Button
+              type="primary"
+              loading={busy}
+              disabled={!changed}
+              onClick={() =>
+                void save().then(
+                  () => setChanged(undefined),
+                  () => {},
+                )
+              }
+            >
+              {t('appraisal.save')}
+            </Button>
+          </div>
+        </>
+      )}
+    </div>
+  )
+}

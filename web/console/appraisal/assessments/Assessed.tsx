@@ -1,0 +1,19 @@
+import { Link } from 'wouter'
+import { AssessedPage } from '../../../shared/appraisal/assessments/assessed/AssessedPage.tsx'
+import { useSession } from '../../../shared/session.tsx'
+import { useAddress } from '../../ui/address.ts'
+
+export function Assessed() {
+  const address = useAddress()
+  const organisationId = useSession().post?.organisationId ?? ''
+  return (
+    <div className="page reading">
+      <AssessedPage
+        organisationId={organisationId}
+        sessionId={address.get('session')}
+        onChoose={(session) => address.set({ session })}
+        renderCase={(caseId, words) => <Link href={`/cases?case=${caseId}`}>{words}</Link>}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,59 @@
+/** Every page of the office is about one assessment: the newest, or the one named in the address. */
+import type { ReactNode } from 'react'
+import { Link } from 'wouter'
+import type { z } from 'zod'
+import { type Assessment, assessmentStates, listAssessments } from '#contract/appraisal/assessments'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { pathTo, useAddress } from '../../ui/address.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import './translations.ts'
+
+export interface Chosen {
+  assessment: z.output<typeof Assessment>
+  params: { organisationId: string; assessmentId: string }
+}
+
+interface Props {
+  children: (chosen: Chosen) => ReactNode
+  /** Beside the choice. */
+  tools?: ReactNode
+  /** While there is none; the way to the scheme unless told. */
+  first?: ReactNode
+}
+
+export function WithAssessment({ children, tools, first }: Props) {
+  const t = useT()
+  const address = useAddress()
+  const organisationId = useSession().post?.organisationId ?? ''
+  const asked = useOperation(listAssessments, { params: { organisationId } })
+  return (
+    <Answer asked={asked}>
+      {({ items }) => {
+        const assessment = items.find(({ id }) => id === address.get('assessment')) ?? items[0]
+        if (assessment === undefined)
+          return <Empty text={t('chosen.none')}>{first ?? <Link href={pathTo(organisationId, 'scheme')}>{t('chosen.draft')}</Link>}</Empty>
+        return (
+          <div className="page stack" key={assessment.id}>
+            <div className="toolbar">
+              <Choice
+                aria-label={t('chosen.which')}
+                value={assessment.id}
+                options={items.map(({ id }) => id)}
+                nameOf={(each) => items.find(({ id }) => id === each)?.title ?? ''}
+                onChoose={(chosen) => address.set({ assessment: chosen })}
+              />
+              <Mark tone={assessment.state === 'CLOSED' ? 'ok' : 'calm'}>{t(assessmentStates.words[assessment.state])}</Mark>
+              {tools}
+            </div>
+            {children({ assessment, params: { organisationId, assessmentId: assessment.id } })}
+          </div>
+        )
+      }}
+    </Answer>
+  )
+}

@@ -1,0 +1,119 @@
+/** How far each session is, for the office: who has given their marks, and never what until all have. In the order of areas. */
+import { Suspense, useState } from 'react'
+import { sessionStates } from '#contract/appraisal/assessments'
+import type { ReturnsOf } from '#contract/operation'
+import { goOnWithout, listProgress } from '#contract/appraisal/sessions'
+import { showMoment } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { RoomRecord } from '../../../shared/core/rooms/late.ts'
+import { Marks } from '../../../shared/appraisal/assessments/sessions/Calibration.tsx'
+import { Panel, Refused, Steps } from '../../../shared/appraisal/assessments/sessions/parts.tsx'
+import { followMilliseconds, isLive, tones } from '../../../shared/appraisal/assessments/sessions/translations.ts'
+import { useAddress } from '../../ui/address.ts'
+import { Beside } from '../../ui/list/SplitView.tsx'
+import { Listing } from '../../ui/list/Listing.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { type Chosen, WithAssessment } from './Chosen.tsx'
+
+type Row = ReturnsOf<typeof listProgress>['items'][number]
+type Expert = Row['panel'][number]
+
+export const ScoresPage = () => <WithAssessment>{(chosen) => <Progress {...chosen} />}</WithAssessment>
+
+const hasEnded = (row: Row) => row.state !== 'WAITING' && !isLive(row)
+const counts = ({ standing }: Expert) => standing === 'GIVEN' || standing === 'AWAITED'
+
+function Progress(chosen: Chosen) {
+  const [t, language] = [useT(), useLanguage()]
+  const address = useAddress()
+  const asked = useOperation(listProgress, { params: chosen.params }, { refetchInterval: 2 * followMilliseconds })
+  const open = asked.data?.items.find(({ id }) => id === address.get('session'))
+  const given = ({ panel }: Row) => `${panel.filter(({ standing }) => standing === 'GIVEN').length} / ${panel.filter(counts).length}`
+  const stateOf = ({ state }: Row) => <Mark tone={tones[state]}>{t(sessionStates.words[state])}</Mark>
+  const awaited = (row: Row) => (hasEnded(row) ? row.panel.filter(({ owes }) => owes).map(({ name }) => name) : [])
+  return (
+    <Beside
+      list={
+        <Listing
+          asked={asked}
+          empty={t('sessions.office.none')}
+          label={t('sessions.office.title')}
+          idOf={({ id }) => id}
+          openId={open?.id}
+          onOpen={({ id }) => address.set({ session: id })}
+          columns={[
+            { key: 'unit', title: t('sessions.office.unit'), cell: ({ unitName }) => unitName },
+            {
+              key: 'time',
+              spare: true,
+              title: t('sessions.office.time'),
+              cell: ({ startsAt }) => startsAt && showMoment(startsAt, language),
+            },
+            {
+              key: 'state',
+              title: t('sessions.office.state'),
+              cell: stateOf,
+            },
+            { key: 'given', title: t('sessions.office.given'), cell: given },
+            { key: 'awaited', spare: true, title: t('sessions.office.awaited'), cell: (row) => awaited(row).join(t('sessions.and')) },
+          ]}
+        />
+      }
+      record={open ? { key: open.id, title: open.unitName, wide: true, body: <One {...chosen} row={open} /> } : null}
+      onClose={() => address.set({ session: undefined })}
+    />
+  )
+}
+
+function One({ assessment, params, row }: Chosen & { row: Row }) {
+  const t = useT()
+  const { id: sessionId, state, panel, steps, calibration, heldSeconds, minutes } = row
+  const isAwaited = ({ owes, chairs, standing, missed }: Expert) =>
+    !missed && (state === 'CALIBRATING' ? owes || (chairs && standing === 'GIVEN') : state === 'SCORING' && owes)
+  return (
+    <div className="session">
+      {hasEnded(row) && <p className="quiet">{t('sessions.clock.held', { held: Math.floor(heldSeconds / 60), minutes })}</p>}
+      <Panel panel={panel} renderAct={(expert) => isAwaited(expert) && <GoOn params={{ ...params, sessionId }} expert={expert} />} />
+      {calibration === null ? (
+        <p className="quiet">{t('sessions.office.blind')}</p>
+      ) : (
+        <Marks calibration={calibration} indicators={assessment.scheme.indicators} panel={panel} />
+      )}
+      <Steps steps={steps} />
+      <Suspense>{hasEnded(row) && <RoomRecord roomId={sessionId} />}</Suspense>
+    </div>
+  )
+}
+
+function GoOn({ params, expert: { accountId, name, standing } }: { params: Chosen['params'] & { sessionId: string }; expert: Expert }) {
+  const t = useT()
+  const [reason, setReason] = useState<string>()
+  const { run, busy, problem } = useAction(goOnWithout)
+  if (reason === undefined)
+    return (
+      <button type="button" className="text" onClick={() => setReason('')}>
+        {t('sessions.office.goOn')}
+        <span className="unseen"> {name}</span>
+      </button>
+    )
+  return (
+    <form
+      className="inset"
+      onSubmit={(event) => {
+        event.preventDefault()
+        run({ params, body: { accountId, reason } }).catch(() => {})
+      }}
+    >
+      <label className="session-ask">
+        <span>{t('sessions.office.why', { name })}</span>
+        <input required maxLength={200} value={reason} onChange={({ target }) => setReason(target.value)} />
+      </label>
+      <p className="quiet">{t(standing === 'GIVEN' ? 'sessions.office.stillCounts' : 'sessions.office.lateNot')}</p>
+      <Refused problem={problem} />
+      <button type="submit" className="button" disabled={busy}>
+        {t('sessions.office.goOnSure')}
+      </button>
+    </form>
+  )
+}

@@ -1,0 +1,30 @@
+/** The sessions of an expert, and the room of the one that is named in the address. From now on this desk keeps what they write, as a counter does. */
+import { Link } from 'wouter'
+import { useT } from '../../../shared/i18n.ts'
+import { useKeeping } from '../../../shared/offline/useSync.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { SessionList } from '../../../shared/appraisal/assessments/sessions/SessionList.tsx'
+import { SessionRoom } from '../../../shared/appraisal/assessments/sessions/SessionRoom.tsx'
+import { becomeCounter } from '../../core/cases/counter/keeping.ts'
+import { useAddress } from '../../ui/address.ts'
+
+becomeCounter()
+
+export function SessionsPage() {
+  const t = useT()
+  const address = useAddress()
+  const sessionId = address.get('session')
+  const organisationId = useSession().post?.organisationId ?? ''
+  useKeeping()
+  return (
+    <div className="page stack">
+      {sessionId === undefined ? (
+        <SessionList organisationId={organisationId} hrefOf={(id) => `/sessions?session=${id}`} />
+      ) : (
+        <SessionRoom key={sessionId} params={{ organisationId, sessionId }}>
+          <Link href="/sessions">{t('sessions.list.all')}</Link>
+        </SessionRoom>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,162 @@
+/** One unit's result for the office: what it would be told or was told, with findings, appeals and what it puts right. */
+import { Button, Checkbox } from 'antd'
+import { useState } from 'react'
+import type { z } from 'zod'
+import type { Indicator } from '#contract/appraisal/assessments'
+import type { ReturnsOf } from '#contract/operation'
+import { getResult, getResultPaper, listResultRows, putFinding, tellResult } from '#contract/appraisal/results'
+import { inPoints, proposedWords } from '#rules'
+import { Appeals, Lines, Outcome, type Told, ToMend, Words } from '../../../shared/appraisal/assessments/assessed/Feedback.tsx'
+import { callForFile } from '../../../shared/client.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { newId } from '../../../shared/device.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useFile } from '../../../shared/download.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { NumberField } from '../../ui/field/NumberField.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import type { Chosen } from './Chosen.tsx'
+
+interface Params {
+  organisationId: string
+  sessionId: string
+}
+type Whole = ReturnsOf<typeof getResult>
+type Declared = z.output<typeof Indicator>
+
+export function UnitResult({ assessment: { scheme, state, organisationId }, sessionId }: Chosen & { sessionId: string }) {
+  const t = useT()
+  const params = { organisationId, sessionId }
+  const asked = useOperation(getResult, { params })
+  const toFind = scheme.indicators.filter(({ kind, formula }) => ['DEDUCTION', 'BONUS', 'VETO'].includes(kind) && formula === undefined)
+  return (
+    <Answer asked={asked}>
+      {(result) => {
+        const { draft, seen, versions, measured } = result
+        const shown = draft ?? versions[0]
+        return (
+          <>
+            {shown === undefined ? <p className="quiet">{t('results.unsettled')}</p> : <Outcome feedback={shown} scheme={scheme} />}
+            {state === 'BEGUN' && toFind.map((each) => <Finding key={each.code} params={params} indicator={each} result={result} />)}
+            {draft !== null && <Telling key={seen} params={params} feedback={draft} seen={seen} />}
+            {draft === null && shown !== undefined && <Words feedback={shown} />}
+            <Appeals result={result} />
+            {shown && <Lines feedback={shown} scheme={scheme} measured={measured} rows={{ operation: listResultRows, params }} />}
+            <ToMend items={result.mending} />
+            <ToMend items={result.lastYear} ofLastYear />
+            <Letters params={params} result={result} />
+          </>
+        )
+      }}
+    </Answer>
+  )
+}
+
+function Finding({ params, indicator, result }: { params: Params; indicator: Declared; result: Whole }) {
+  const t = useT()
+  const { code, name, kind, weight } = indicator
+  const last = result.findings.findLast((each) => each.code === code)
+  const [findingId, setFindingId] = useState<string>()
+  const draft = useDraft(`finding.${params.sessionId}.${code}`, { value: last?.value ?? 0, holds: !last?.value, reason: '' })
+  const action = useAction(putFinding)
+  const found = !last?.value
+    ? t('results.none')
+    : kind === 'VETO'
+      ? t('results.vetoed')
+      : `${kind === 'BONUS' ? '+' : '−'}${inPoints(last.value)}`
+  if (findingId === undefined)
+    return (
+      <div className="apart">
+        <p>
+          {name} <span className="tag">{found}</span> <span className="quiet">{last && `${last.reason} · ${last.byName}`}</span>
+        </p>
+        {last?.byAppeal !== true && (
+          <Button size="small" aria-label={`${t('results.find')} ${name}`} onClick={() => setFindingId(newId())}>
+            {t('results.find')}
+          </Button>
+        )}
+      </div>
+    )
+  const change = (value: number | null) => draft.change({ value: Math.round((value ?? 0) * 100) })
+  const field = <NumberField min={0} max={weight / 100} step={0.5} value={draft.value.value / 100} onChange={change} />
+  const leave = () => setFindingId(undefined)
+  return (
+    <div className="inset">
+      <Form
+        label={name}
+        draft={draft}
+        asks={{
+          holds: kind === 'VETO' && { type: 'yes/no', label: t('results.holds', { name }) },
+          value: kind !== 'VETO' && { type: 'own', label: t('results.howMany', { name, most: inPoints(weight) }), field },
+          reason: { type: 'text', label: t('results.reason'), longest: 500, lines: 2, wide: true },
+        }}
+        action={action}
+        act={t('results.keepFinding')}
+        onSend={({ value, holds, reason }) =>
+          action.run({ params: { ...params, findingId }, body: { code, value: kind === 'VETO' ? Number(holds) : value, reason } })
+        }
+        onDone={leave}
+        onLeave={leave}
+      />
+    </div>
+  )
+}
+
+function Telling({ params, feedback: { lines, strengths, help }, seen }: { params: Params; feedback: Told; seen: number }) {
+  const t = useT()
+  const proposed = lines.filter((line) => line.toMend).map(({ code }) => code)
+  const draft = useDraft(`telling.${params.sessionId}.${seen}`, { strengths, help, toMend: proposed })
+  const action = useAction(tellResult)
+  const short = lines.filter(({ isShort, kind }) => isShort && kind !== 'BONUS')
+  const helpFor = (codes: string[]) => proposedWords(lines.map((line) => ({ ...line, toMend: codes.includes(line.code) }))).help
+  /** Words that nobody has touched follow what is chosen. */
+  const choose = (toMend: string[]) =>
+    draft.change((now) => ({ toMend, help: now.help === helpFor(now.toMend) ? helpFor(toMend) : now.help }))
+  return (
+    <Form
+      label={t('results.tell')}
+      draft={draft}
+      asks={{
+        strengths: { type: 'text', label: t('results.words.strengths'), longest: 6000, lines: 2, wide: true },
+        help: { type: 'text', label: t('results.words.help'), longest: 20_000, lines: 2, wide: true },
+      }}
+      action={action}
+      act={t('results.tell')}
+      sure={t('results.tellMeans')}
+      onSend={(written) => action.run({ params, body: { seen, ...written } })}
+    >
+      {short.length > 0 && (
+        <fieldset>
+          <legend>{t('results.mending')}</legend>
+          <Checkbox.Group
+            data-wide=""
+            options={short.map(({ code, name }) => ({ value: code, label: name }))}
+            value={draft.value.toMend}
+            onChange={choose}
+          />
+        </fieldset>
+      )}
+    </Form>
+  )
+}
+
+function Letters({ params, result: { versions } }: { params: Params; result: Whole }) {
+  const [t, language] = [useT(), useLanguage()]
+  const { take, taking, problem } = useFile((number: number) => callForFile(getResultPaper, { params, query: { number } }))
+  return (
+    <>
+      {versions.map(({ number, toldOn, byName }) => (
+        <div key={number} className="apart">
+          <span className="quiet">{t('results.toldOn', { number, day: showDay(toldOn, language), name: byName })}</span>
+          <Button size="small" loading={taking === number} onClick={() => take(number)}>
+            {t('results.letter')}
+          </Button>
+        </div>
+      ))}
+      <Refusal problem={problem} />
+    </>
+  )
+}

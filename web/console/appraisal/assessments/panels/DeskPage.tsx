@@ -1,0 +1,25 @@
+/** 专家席 on the console, and the page on which anybody finds their own part in an assessment. */
+import { getDesk, listMyAssessing } from '#contract/appraisal/panels'
+import { Desk, deskMilliseconds } from '../../../../shared/appraisal/assessments/panels/Desk.tsx'
+import { Diary } from '../../../../shared/appraisal/assessments/panels/Diary.tsx'
+import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { type Chosen, WithAssessment } from '../Chosen.tsx'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+
+export function DeskPage() {
+  const t = useT()
+  const toScreen = (
+    <a className="link toolbar-end" href="/screen/desk" target="_blank" rel="noreferrer">
+      {t('panels.desk.onScreen')}
+    </a>
+  )
+  return <WithAssessment tools={toScreen}>{({ params }) => <Now params={params} />}</WithAssessment>
+}
+
+function Now({ params }: Pick<Chosen, 'params'>) {
+  const asked = useOperation(getDesk, { params }, { refetchInterval: deskMilliseconds })
+  return <Answer asked={asked}>{(desk) => <Desk params={params} desk={desk} />}</Answer>
+}
+
+export const DiaryPage = () => <Answer asked={useOperation(listMyAssessing, {})}>{(mine) => <Diary {...mine} />}</Answer>

@@ -1,0 +1,183 @@
+/** Inviting experts, and one of them: what they know, whom they must not assess, when they cannot. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import type { BodyOf } from '#contract/operation'
+import { conflictGrounds, expertFields, inviteExperts, listExpertEntries, putConflict, putExpert } from '#contract/appraisal/panels'
+import { AwayTimes } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
+import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
+import { Ask } from '../../../ui/field/Ask.tsx'
+import { Choice } from '../../../ui/field/Choice.tsx'
+import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { PersonField } from '../../../ui/field/PersonField.tsx'
+import { SomeOf } from '../../../ui/field/SomeOf.tsx'
+import type { Held, Props } from './held.tsx'
+
+type Known = (typeof expertFields)[number]
+
+export function useFieldOptions() {
+  const t = useT()
+  return expertFields.map((value) => ({ value, name: t(expertFields.words[value]) }))
+}
+
+/** Those of the register bring their fields; members get the ones that are chosen here. */
+export function Inviting({ params, held, onDone }: Props & { onDone: () => void }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(inviteExperts)
+  const listed = useOperation(listExpertEntries, { params }).data?.items ?? []
+  const entries = listed.filter(
+    ({ name, about }) => !held.experts.some((each) => each.state !== 'LEFT' && each.name === name && each.about === about),
+  )
+  const [chosen, setChosen] = useState<string[]>([])
+  const [members, setMembers] = useState<{ id: string; name: string }[]>([])
+  const [fields, setFields] = useState<Known[]>(['PARTY'])
+  const options = useFieldOptions()
+  const experts = [
+    ...entries.filter(({ memberId }) => chosen.includes(memberId)).map((entry) => ({ memberId: entry.memberId, fields: entry.fields })),
+    ...members.filter(({ id }) => !chosen.includes(id)).map(({ id }) => ({ memberId: id, fields })),
+  ]
+  return (
+    <div className="stack">
+      {entries.length > 0 && (
+        <SomeOf
+          label={t('panels.pool.fromRegister')}
+          chosen={chosen}
+          options={entries.map(({ memberId, name, about }) => ({ value: memberId, name: `${name} · ${about}` }))}
+          onChange={setChosen}
+        />
+      )}
+      <Field label={t('panels.pool.fromMembers')} hint={t('panels.pool.outside')}>
+        <PersonField
+          organisationId={params.organisationId}
+          value={null}
+          onPerson={(person) => person && setMembers([...members.filter(({ id }) => id !== person.id), person])}
+        />
+      </Field>
+      {members.length > 0 && (
+        <>
+          <div className="chips">
+            {members.map(({ id, name }) => (
+              <Button
+                key={id}
+                size="small"
+                aria-label={t('panels.pool.drop', { name })}
+                onClick={() => setMembers(members.filter((each) => each.id !== id))}
+              >
+                {name} ×
+              </Button>
+            ))}
+          </div>
+          <SomeOf label={t('panels.pool.fields')} chosen={fields} options={options} onChange={setFields} />
+        </>
+      )}
+      <p className="quiet">{t('panels.pool.means')}</p>
+      <Refusal problem={problem} />
+      <Button
+        type="primary"
+        loading={busy}
+        disabled={experts.length === 0}
+        onClick={() => void run({ params, body: { experts } }).then(onDone, () => {})}
+      >
+        {t('panels.pool.send', { count: experts.length })}
+      </Button>
+    </div>
+  )
+}
+
+export function ExpertRecord({ params, held, expert }: Props & { expert: Held['experts'][number] }) {
+  const t = useT()
+  const { accountId, name, about, state, fields, away, conflicts } = expert
+  const [noting, declaring] = [useAction(putExpert), useAction(putConflict)]
+  const [said, setSaid] = useState<{ zh: string; en: string }[]>([])
+  const [unitId, setUnitId] = useState<string>()
+  const [ground, setGround] = useState<(typeof conflictGrounds)[number]>('KIN')
+  const [leaving, setLeaving] = useState(false)
+  function followed({ sentences }: { sentences: typeof said }) {
+    setSaid(sentences)
+    setUnitId(undefined)
+    setLeaving(false)
+  }
+  const note = (body: BodyOf<typeof putExpert>) => void noting.run({ params: { ...params, accountId }, body }).then(followed, () => {})
+  const nameOf = (id: string) => held.units.find((unit) => unit.unitId === id)?.name ?? ''
+  const seated = held.units
+    .filter(({ seats }) => seats.some((seat) => seat.accountId === accountId && !seat.recused))
+    .map((unit) => unit.unitId)
+  // Whoever sits in spite of what the records show is still to be taken out.
+  const open = held.units.map((unit) => unit.unitId).filter((id) => seated.includes(id) || !conflicts.some((each) => each.unitId === id))
+  return (
+    <div className="stack">
+      <p className="quiet">{about}</p>
+      {seated.length > 0 && <p>{t('panels.pool.assesses', { units: seated.map(nameOf).join(t('panels.and')) })}</p>}
+      <div role="status">
+        {said.map((sentence) => (
+          <p key={sentence.zh} className="inset">
+            {t(sentence)}
+          </p>
+        ))}
+      </div>
+      <SomeOf label={t('panels.pool.fields')} chosen={fields} options={useFieldOptions()} onChange={(next) => note({ fields: next })} />
+      <h3>{t('panels.conflicts.title')}</h3>
+      {conflicts.map((each) => (
+        <p key={each.unitId}>
+          {nameOf(each.unitId)}{' '}
+          <small>
+            {t(each.byName === null ? 'panels.conflicts.found' : 'panels.conflicts.declared', {
+              ground: t(conflictGrounds.words[each.ground]),
+              name: each.byName,
+            })}
+          </small>
+        </p>
+      ))}
+      <div className="buttons">
+        <Choice
+          aria-label={t('panels.conflicts.add')}
+          none={t('panels.conflicts.add')}
+          value={unitId ?? ''}
+          options={open}
+          nameOf={nameOf}
+          onChoose={setUnitId}
+        />
+        {unitId && (
+          <Choice
+            aria-label={t('panels.conflicts.ground')}
+            value={ground}
+            options={conflictGrounds}
+            onChoose={(next) => next && setGround(next)}
+          />
+        )}
+      </div>
+      {unitId && (
+        <Ask
+          label={t('panels.conflicts.act')}
+          act={t('panels.conflicts.act')}
+          keep={t('panels.back')}
+          busy={declaring.busy}
+          onAct={() => void declaring.run({ params: { ...params, accountId, unitId }, body: { ground } }).then(followed, () => {})}
+          onKeep={() => setUnitId(undefined)}
+        >
+          <p>{t(seated.includes(unitId) ? 'panels.conflicts.seated' : 'panels.conflicts.means', { name, unit: nameOf(unitId) })}</p>
+        </Ask>
+      )}
+      <h3>{t('panels.away.title')}</h3>
+      <AwayTimes away={away} days={held.frame?.days ?? []} busy={noting.busy} onAway={(next) => note({ away: next })} />
+      <Refusal problem={noting.problem ?? declaring.problem} />
+      {leaving ? (
+        <Ask
+          label={t('panels.pool.leaves')}
+          act={t('panels.pool.leaves')}
+          keep={t('panels.back')}
+          busy={noting.busy}
+          onAct={() => note({ takesPart: false })}
+          onKeep={() => setLeaving(false)}
+        >
+          <p>{t('panels.diary.leaveMeans')}</p>
+        </Ask>
+      ) : (
+        <div className="buttons">
+          {state !== 'ACCEPTED' && <Button onClick={() => note({ takesPart: true })}>{t('panels.pool.accepts')}</Button>}
+          {state !== 'LEFT' && <Button onClick={() => setLeaving(true)}>{t('panels.pool.leaves')}</Button>}
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,224 @@
+/** 专家组: the draw and its panels above, the pool below, one expert beside them. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { expertFields, expertStates, fillSeats, putDraw } from '#contract/appraisal/panels'
+import { newId } from '../../../../shared/device.ts'
+import { word } from '../../../../shared/i18n.ts'
+import { Draws } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
+import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import { useDraft } from '../../../ui/field/draft.ts'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { Form } from '../../../ui/field/Form.tsx'
+import { SomeOf } from '../../../ui/field/SomeOf.tsx'
+import { useAddress } from '../../../ui/address.ts'
+import { useUndo } from '../../../ui/undo.tsx'
+import { Beside } from '../../../ui/list/SplitView.tsx'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { Rows } from '../../../ui/list/Rows.tsx'
+import { ExpertRecord, Inviting, useFieldOptions } from './Expert.tsx'
+import { type Props, WithPanels } from './held.tsx'
+
+export const PanelsPage = () => <WithPanels>{(props) => <Whole {...props} />}</WithPanels>
+
+const tones = { INVITED: 'wait', ACCEPTED: 'ok', LEFT: 'calm' } as const
+
+const answerOf = ({ state }: { state: keyof typeof tones }) => <Mark tone={tones[state]}>{word(expertStates.words[state])}</Mark>
+
+function Whole(props: Props) {
+  const { held, assessment } = props
+  const t = useT()
+  const address = useAddress()
+  const open = (expert: string | undefined) => address.set({ expert })
+  const expert = held.experts.find(({ accountId }) => accountId === address.get('expert'))
+  const pool = held.experts.filter(({ state }) => state !== 'LEFT')
+  const nameOf = (unitId: string) => held.units.find((unit) => unit.unitId === unitId)?.name
+  const inviting = { key: 'new', title: t('panels.pool.invite'), body: <Inviting {...props} onDone={() => open(undefined)} /> }
+  return (
+    <Beside
+      onClose={() => open(undefined)}
+      record={
+        expert
+          ? { key: expert.accountId, title: expert.name, body: <ExpertRecord {...props} expert={expert} /> }
+          : address.get('expert') === 'new'
+            ? inviting
+            : null
+      }
+      list={
+        <div className="stack panels-page">
+          {held.experts.length > 0 && <Drawing {...props} onOpen={open} />}
+          <div className="apart">
+            <h2>{t('panels.pool.title', { all: pool.length, accepted: pool.filter(({ state }) => state === 'ACCEPTED').length })}</h2>
+            {assessment.state !== 'CLOSED' && (
+              <Button type={pool.length === 0 ? 'primary' : 'default'} onClick={() => open('new')}>
+                {t('panels.pool.invite')}
+              </Button>
+            )}
+          </div>
+          {held.experts.length === 0 ? (
+            <Empty text={t('panels.pool.none')} />
+          ) : (
+            <Rows
+              label={t('panels.pool.label')}
+              rows={held.experts}
+              idOf={({ accountId }) => accountId}
+              openId={expert?.accountId}
+              onOpen={({ accountId }) => open(accountId)}
+              columns={[
+                { key: 'name', title: t('panels.pool.name'), cell: ({ name }) => name },
+                { key: 'about', title: t('panels.pool.about'), cell: ({ about }) => about, spare: true },
+                {
+                  key: 'fields',
+                  title: t('panels.pool.fields'),
+                  cell: ({ fields }) => fields.map((field) => t(expertFields.words[field])).join(t('panels.and')),
+                  spare: true,
+                },
+                {
+                  key: 'conflicts',
+                  title: t('panels.conflicts.title'),
+                  cell: ({ conflicts }) => conflicts.map(({ unitId }) => nameOf(unitId)).join(t('panels.and')),
+                },
+                {
+                  key: 'state',
+                  title: t('panels.pool.answer'),
+                  cell: answerOf,
+                },
+              ]}
+            />
+          )}
+        </div>
+      }
+    />
+  )
+}
+
+function Drawing({ onOpen, ...props }: Props & { onOpen: (accountId: string) => void }) {
+  const { held, params, assessment } = props
+  const t = useT()
+  const tell = useUndo()
+  const filling = useAction(fillSeats)
+  const [again, setAgain] = useState(false)
+  const { units, draws, replacements } = held
+  if (draws.length === 0 || again) return <DrawForm {...props} {...(again && { onLeave: () => setAgain(false) })} />
+  const panels = [...new Set(units.map(({ panel }) => panel ?? 0))].toSorted((a, b) => a - b)
+  const fill = () =>
+    filling.run({ params, body: {} }).then(
+      ({ sentences }) => tell(sentences.map((each) => t(each)).join(' ')),
+      () => {},
+    )
+  return (
+    <>
+      <ul className="panel-cards">
+        {panels.map((panel) => (
+          <PanelCard key={panel} held={held} panel={panel} onOpen={onOpen} />
+        ))}
+      </ul>
+      <div className="buttons">
+        {replacements.some(({ drawnId }) => drawnId === null) && assessment.state !== 'CLOSED' && (
+          <Button type="primary" loading={filling.busy} onClick={() => void fill()}>
+            {t('panels.draw.fill')}
+          </Button>
+        )}
+        {units.every(({ announced }) => announced === null) && (
+          <>
+            <Link className="button small" href={`/schedule?assessment=${assessment.id}`}>
+              {t('panels.draw.next')}
+            </Link>
+            <Button onClick={() => setAgain(true)}>{t('panels.draw.again')}</Button>
+          </>
+        )}
+      </div>
+      <Refusal problem={filling.problem} />
+      <Draws draws={draws} />
+    </>
+  )
+}
+
+/** Its members as they were drawn, and under each unit who has left it and who has come. */
+function PanelCard({ held, panel, onOpen }: Pick<Props, 'held'> & { panel: number; onOpen: (accountId: string) => void }) {
+  const t = useT()
+  const units = held.units.filter((unit) => (unit.panel ?? 0) === panel)
+  const expertOf = (id: string | null) => held.experts.find(({ accountId }) => accountId === id)
+  const seats = units.flatMap((unit) => unit.seats.filter(({ recused }) => !recused))
+  const members = seats.filter(({ accountId }, n) => seats.findIndex((each) => each.accountId === accountId) === n)
+  return (
+    <li className="card">
+      <h2>{panel === 0 ? t('panels.draw.without') : t('panels.panel', { panel })}</h2>
+      <p className="panel-members">
+        {members.map(({ accountId, name, chairs }) => (
+          <button key={accountId} type="button" className="link" onClick={() => onOpen(accountId)}>
+            {name}
+            {chairs && <small> {t('panels.chair')}</small>}
+          </button>
+        ))}
+      </p>
+      <ul>
+        {units.map(({ unitId, name, seats: own }) => (
+          <li key={unitId}>
+            {name}
+            {held.replacements
+              .filter((each) => each.unitId === unitId)
+              .map(({ leftId, drawnId }) => (
+                <small key={leftId} className={drawnId === null ? 'late' : undefined}>
+                  {t(drawnId === null ? 'panels.draw.empty' : 'panels.draw.replaced', {
+                    left: expertOf(leftId)?.name,
+                    drawn: expertOf(drawnId)?.name,
+                  })}
+                </small>
+              ))}
+            {own
+              .filter(({ accountId, recused }) => !recused && expertOf(accountId)?.conflicts.some((each) => each.unitId === unitId))
+              .map((seat) => (
+                <small key={seat.accountId} className="late">
+                  {t('panels.draw.should', { name: seat.name })}
+                </small>
+              ))}
+          </li>
+        ))}
+      </ul>
+    </li>
+  )
+}
+
+function DrawForm({ params, held, onLeave }: Props & { onLeave?: () => void }) {
+  const t = useT()
+  const [drawId] = useState(newId)
+  const action = useAction(putDraw)
+  const pool = held.experts.filter(({ state }) => state !== 'LEFT')
+  const size = held.seats.length || 5
+  const draft = useDraft(`draw.${params.assessmentId}`, {
+    panels:
+      Math.max(0, ...held.units.map(({ panel }) => panel ?? 0)) || Math.max(1, Math.min(held.units.length, Math.floor(pool.length / size))),
+    size,
+    fields: expertFields.filter((field) => held.seats.includes(field)),
+    reason: '',
+  })
+  const silent = pool.filter(({ state }) => state === 'INVITED').length
+  return (
+    <section className="card panels-form">
+      <h2>{t('panels.draw.title', { units: held.units.length })}</h2>
+      <Form
+        draft={draft}
+        action={action}
+        act={t('panels.draw.act')}
+        asks={{
+          panels: { type: 'count', label: t('panels.draw.panels'), most: 40 },
+          size: { type: 'count', label: t('panels.draw.size'), most: 9 },
+          reason: held.draws.length > 0 && { type: 'text', label: t('panels.draw.reason'), longest: 200, wide: true },
+        }}
+        onSend={(body) => action.run({ params: { ...params, drawId }, body })}
+        {...(onLeave && { onLeave, onDone: onLeave })}
+      >
+        <SomeOf
+          label={t('panels.draw.fields')}
+          hint={[t('panels.draw.how'), silent > 0 ? t('panels.draw.silent', { count: silent }) : ''].join(' ')}
+          chosen={draft.value.fields}
+          options={useFieldOptions()}
+          onChange={(fields) => draft.change({ fields })}
+        />
+      </Form>
+    </section>
+  )
+}

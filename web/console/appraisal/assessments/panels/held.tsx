@@ -1,0 +1,24 @@
+/** The pages of panels and of the schedule read the same. */
+import type { ReactNode } from 'react'
+import type { z } from 'zod'
+import { getPanels, type Panels } from '#contract/appraisal/panels'
+import { useOperation } from '../../../../shared/query.ts'
+import { type Chosen, WithAssessment } from '../Chosen.tsx'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import './panels.css'
+
+export type Held = z.output<typeof Panels>
+export type Unit = Held['units'][number]
+export type Props = Chosen & { held: Held }
+
+/** Others answer meanwhile. */
+const followMilliseconds = 10_000
+
+type Drawn = { children: (props: Props) => ReactNode }
+
+export const WithPanels = ({ children }: Drawn) => <WithAssessment>{(chosen) => <Read {...chosen}>{children}</Read>}</WithAssessment>
+
+function Read({ children, ...chosen }: Chosen & Drawn) {
+  const asked = useOperation(getPanels, { params: chosen.params }, { refetchInterval: followMilliseconds })
+  return <Answer asked={asked}>{(held) => <div className="panels-held">{children({ ...chosen, held })}</div>}</Answer>
+}

@@ -1,0 +1,137 @@
+/** The indicators as a tree with their weights and the running sum; the chosen one stands open beside it. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { bands, indicatorKinds } from '#contract/appraisal/assessments'
+import { fullMarks, inPoints } from '#rules'
+import { useT } from '../../../../shared/i18n.ts'
+import { Field } from '../../../ui/field/Field.tsx'
+import { useUndo } from '../../../ui/undo.tsx'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { added, branchOf, type Fault, type Indicator, type Scheme, weightOf } from './edit.ts'
+import { Hundredths } from './Hundredths.tsx'
+import { IndicatorForm } from './IndicatorForm.tsx'
+
+interface Props {
+  scheme: Scheme
+  faults: readonly Fault[]
+  isLocked: boolean
+  onChange: (scheme: Scheme) => void
+}
+
+function Sum({ indicators }: { indicators: readonly Indicator[] }) {
+  const t = useT()
+  const [records, panel] = [weightOf(indicators, ['RECORDS']), weightOf(indicators, ['RUBRIC'])]
+  const off = records + panel - fullMarks
+  return (
+    <div className="apart scheme-sum" role="status">
+      <span>
+        <b>{t('schemes.edit.sum', { sum: inPoints(records + panel) })}</b>{' '}
+        <span className="quiet">{t('schemes.edit.sumOf', { records: inPoints(records), panel: inPoints(panel) })}</span>
+      </span>
+      <Mark tone={off === 0 ? 'ok' : 'late'}>
+        {t(off === 0 ? 'schemes.edit.fits' : off < 0 ? 'schemes.edit.short' : 'schemes.edit.over', { off: inPoints(Math.abs(off)) })}
+      </Mark>
+    </div>
+  )
+}
+
+function Bands({ scheme, faults, isLocked, onChange }: Props) {
+  const t = useT()
+  const fault = faults.find(({ field }) => field === 'bands')
+  return (
+    <fieldset className="card scheme-bands" disabled={isLocked} aria-label={t('schemes.edit.bands')}>
+      {(['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((band) => (
+        <Field key={band} label={`${t(bands.words[band])} ≥`}>
+          <Hundredths value={scheme.bands[band]} onChange={(from) => onChange({ ...scheme, bands: { ...scheme.bands, [band]: from } })} />
+        </Field>
+      ))}
+      {(['deductions', 'bonus'] as const).map((cap) => (
+        <Field key={cap} label={t(`schemes.edit.caps.${cap}`)}>
+          <Hundredths value={scheme.caps[cap]} onChange={(most) => onChange({ ...scheme, caps: { ...scheme.caps, [cap]: most } })} />
+        </Field>
+      ))}
+      {fault !== undefined && (
+        <p className="wrong" data-wide="">
+          {t(fault.says)}
+        </p>
+      )}
+    </fieldset>
+  )
+}
+
+export function Editor(props: Props) {
+  const { scheme, faults, isLocked, onChange } = props
+  const [t, tell] = [useT(), useUndo()]
+  const { indicators } = scheme
+  const [wanted, choose] = useState(() => faults.find(({ place }) => place !== null)?.place ?? 1)
+  const chosen = Math.min(wanted, indicators.length - 1)
+  const open = indicators[chosen]
+  const change = (place: number, one: Indicator) =>
+    onChange({ ...scheme, indicators: indicators.map((each, n) => (n === place ? one : each)) })
+  function add(under?: Indicator) {
+    const more = added(indicators, under)
+    onChange({ ...scheme, indicators: more.indicators })
+    choose(more.place)
+  }
+  function remove(one: Indicator) {
+    const gone = branchOf(indicators, one)
+    onChange({ ...scheme, indicators: indicators.filter((each) => !gone.includes(each)) })
+    tell(t('schemes.edit.removed', { name: one.name }), () => onChange(scheme))
+  }
+  return (
+    <div className="scheme-editor">
+      <div className="stack">
+        <section className="card scheme-tree" aria-label={t('schemes.parts.indicators')}>
+          <Sum indicators={indicators} />
+          <ul>
+            {indicators.map((each, place) => {
+              const { code, name, kind, weight, parent } = each
+              const below = kind === 'GROUP' ? weightOf(branchOf(indicators, each)) : 0
+              return (
+                // oxlint-disable-next-line react/no-array-index-key -- a draft may have a code twice
+                <li key={place} data-kind={kind} data-under={parent === null ? undefined : ''} aria-current={place === chosen}>
+                  <button type="button" onClick={() => choose(place)}>
+                    <span className="quiet">{code}</span> {name}
+                  </button>
+                  {faults.some((fault) => fault.place === place) && <span className="flag bad">{t('schemes.edit.faulty')}</span>}
+                  {kind === 'GROUP' ? (
+                    !isLocked && (
+                      <button type="button" className="text" aria-label={`${name} ${t('schemes.edit.add')}`} onClick={() => add(each)}>
+                        {t('schemes.edit.add')}
+                      </button>
+                    )
+                  ) : (
+                    <span className="quiet">{t(indicatorKinds.words[kind])}</span>
+                  )}
+                  {kind === 'GROUP' || kind === 'VETO' || isLocked ? (
+                    <span className="hundredths">{below + weight === 0 ? '' : inPoints(below + weight)}</span>
+                  ) : (
+                    <Hundredths
+                      aria-label={t('schemes.edit.weightOf', { name })}
+                      value={weight}
+                      onFocus={() => choose(place)}
+                      onChange={(typed) => change(place, { ...each, weight: typed })}
+                    />
+                  )}
+                </li>
+              )
+            })}
+          </ul>
+          {!isLocked && <Button onClick={() => add()}>{t('schemes.edit.addGroup')}</Button>}
+        </section>
+        <Bands {...props} />
+      </div>
+      {open !== undefined && (
+        <fieldset className="scheme-open" disabled={isLocked}>
+          <IndicatorForm
+            key={chosen}
+            indicator={open}
+            faults={faults.filter(({ place }) => place === chosen)}
+            onChange={(one) => change(chosen, one)}
+            onRemove={() => remove(open)}
+          />
+        </fieldset>
+      )}
+    </div>
+  )
+}

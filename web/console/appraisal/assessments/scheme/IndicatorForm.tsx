@@ -1,0 +1,112 @@
+/** One indicator, beside the tree. */
+import { Button, Input } from 'antd'
+import { bands, indicatorKinds } from '#contract/appraisal/assessments'
+import { useT } from '../../../../shared/i18n.ts'
+import { Choice } from '../../../ui/field/Choice.tsx'
+import { Field } from '../../../ui/field/Field.tsx'
+import { LongText } from '../../../ui/field/LongText.tsx'
+import { asKind, type Fault, type Indicator } from './edit.ts'
+import { Formula } from './Formula.tsx'
+import { Hundredths } from './Hundredths.tsx'
+
+type Level = NonNullable<Indicator['rubric']>[number]
+
+function Rubric({ levels, onChange }: { levels: readonly Level[]; onChange: (levels: Level[]) => void }) {
+  const t = useT()
+  const change = (n: number, part: Partial<Level>) => onChange(levels.map((level, m) => (m === n ? { ...level, ...part } : level)))
+  return (
+    <div className="field" role="group" aria-label={t('schemes.edit.rubric')}>
+      <span className="label">{t('schemes.edit.rubric')}</span>
+      {levels.map(({ from, words }, n) => (
+        // oxlint-disable-next-line react/no-array-index-key -- all of a level is typed, so only its place stays the same
+        <div key={n} className="rubric-level">
+          <Hundredths
+            aria-label={t('schemes.edit.levelFrom', { n: n + 1 })}
+            value={from}
+            onChange={(typed) => change(n, { from: typed })}
+          />
+          <Input
+            aria-label={t('schemes.edit.levelWords', { n: n + 1 })}
+            maxLength={200}
+            value={words}
+            onChange={({ target }) => change(n, { words: target.value })}
+          />
+          <button type="button" className="text quiet" onClick={() => onChange(levels.filter((_level, m) => m !== n))}>
+            {t('schemes.edit.remove')}
+          </button>
+        </div>
+      ))}
+      <Button disabled={levels.length >= 8} onClick={() => onChange([...levels, { from: 0, words: '' }])}>
+        {t('schemes.edit.addLevel')}
+      </Button>
+    </div>
+  )
+}
+
+interface Props {
+  indicator: Indicator
+  faults: readonly Fault[]
+  onChange: (indicator: Indicator) => void
+  onRemove: () => void
+}
+
+export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) {
+  const t = useT()
+  const { code, name, kind, about = '', rubric = [], atMost = 'POOR' } = indicator
+  const change = (part: Partial<Indicator>) => onChange({ ...indicator, ...part })
+  const faultOf = (field: string) => faults.find((fault) => fault.field === field)
+  const wrong = (field: string) => faults.filter((fault) => fault.field === field).map(({ says }) => t(says))[0]
+  return (
+    <section className="card" aria-label={t('schemes.edit.chosen')}>
+      <div className="apart">
+        <h2>
+          {code} {name}
+        </h2>
+        <button type="button" className="text" onClick={onRemove}>
+          {t(kind === 'GROUP' ? 'schemes.edit.removeGroup' : 'schemes.edit.removeOne')}
+        </button>
+      </div>
+      <div className="scheme-fields">
+        <Field label={t('schemes.edit.name')} wrong={wrong('name')}>
+          <Input autoComplete="off" maxLength={60} value={name} onChange={({ target }) => change({ name: target.value })} />
+        </Field>
+        {kind !== 'GROUP' && (
+          <Field label={t('schemes.edit.kind')}>
+            <Choice
+              value={kind}
+              options={indicatorKinds.filter((each) => each !== 'GROUP')}
+              nameOf={(each) => t(indicatorKinds.words[each])}
+              onChoose={(chosen = kind) => onChange(asKind(indicator, chosen))}
+            />
+          </Field>
+        )}
+        {kind === 'VETO' && (
+          <Field label={t('schemes.edit.atMost')}>
+            <Choice
+              value={atMost}
+              options={bands.slice(1)}
+              nameOf={(each) => t(bands.words[each])}
+              onChoose={(chosen) => change({ atMost: chosen })}
+            />
+          </Field>
+        )}
+      </div>
+      {kind !== 'GROUP' && (
+        <Field label={t('schemes.edit.about')} wrong={wrong('about')}>
+          <LongText lines={1} maxLength={300} value={about} onText={(text) => change({ about: text === '' ? undefined : text })} />
+        </Field>
+      )}
+      {kind === 'RUBRIC' && <Rubric levels={rubric} onChange={(levels) => change({ rubric: levels })} />}
+      {faults
+        .filter(({ field }) => !['name', 'about', 'formula'].includes(field))
+        .map(({ says }) => (
+          <p key={says.en} className="wrong">
+            {t(says)}
+          </p>
+        ))}
+      {kind !== 'GROUP' && kind !== 'RUBRIC' && (
+        <Formula indicator={indicator} fault={faultOf('formula')} onChange={(formula) => change({ formula })} />
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,60 @@
+/** What is typed into the editor of a scheme, and what is wrong with it. */
+import { useEffect, useState } from 'react'
+import type { z } from 'zod'
+import type { Indicator as Declared } from '#contract/appraisal/assessments'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { checkScheme, type getScheme, type putScheme } from '#contract/appraisal/schemes'
+import { word } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import type { Chosen } from '../Chosen.tsx'
+
+export type Work = ReturnsOf<typeof getScheme>
+export type Typed = BodyOf<typeof putScheme>
+export type Scheme = Typed['scheme']
+export type Indicator = z.output<typeof Declared>
+export type Fault = Work['faults'][number]
+
+/** Those that weigh 100 together. */
+export const weightOf = (indicators: readonly Indicator[], kinds: readonly Indicator['kind'][] = ['RECORDS', 'RUBRIC']): number =>
+  indicators.reduce((all, { kind, weight }) => all + (kinds.includes(kind) ? weight : 0), 0)
+
+/** An indicator and all that stands under it. */
+export function branchOf(all: readonly Indicator[], head: Indicator): Indicator[] {
+  const found = [head]
+  for (const each of all.slice(all.indexOf(head) + 1)) if (found.some(({ code }) => code === each.parent)) found.push(each)
+  return found
+}
+
+/** A new indicator as the last under a heading, or a new heading at the end. Codes are never changed: a result is compared with last year's by them. */
+export function added(all: readonly Indicator[], under?: Indicator): { indicators: Indicator[]; place: number } {
+  const start = under === undefined ? '' : `${under.code}.`
+  const numbers = all.filter(({ code }) => code.startsWith(start)).map(({ code }) => Number.parseInt(code.slice(start.length), 10) || 0)
+  const place = under === undefined ? all.length : Math.max(...branchOf(all, under).map((each) => all.indexOf(each))) + 1
+  const [code, kind] = [`${start}${Math.max(0, ...numbers) + 1}`, under === undefined ? ('GROUP' as const) : ('RECORDS' as const)]
+  const one = { code, parent: under?.code ?? null, name: word(`schemes.edit.new.${kind}`), kind, weight: 0 }
+  return { indicators: [...all.slice(0, place), one, ...all.slice(place)], place }
+}
+
+/** Of another kind, without what that kind has not. */
+export function asKind({ formula, rubric, atMost, ...rest }: Indicator, kind: Indicator['kind']): Indicator {
+  if (kind === 'RUBRIC') return { ...rest, kind, rubric: rubric ?? [{ from: 0, words: word('schemes.edit.new.level') }] }
+  return { ...rest, kind, formula, ...(kind === 'VETO' ? { weight: 0, atMost: atMost ?? 'POOR' } : {}) }
+}
+
+const pauseMilliseconds = 250
+
+/** The platform is asked when the hands rest. @param saved the faults of what is saved, while nothing differs */
+export function useFaults(params: Chosen['params'], scheme: Scheme, saved: readonly Fault[] | undefined): readonly Fault[] {
+  const [asked, setAsked] = useState(scheme)
+  useEffect(() => {
+    const timer = setTimeout(() => setAsked(scheme), pauseMilliseconds)
+    return () => clearTimeout(timer)
+  }, [scheme])
+  const { data, error } = useOperation(checkScheme, { params, body: { scheme: asked } }, { enabled: saved === undefined, keep: true })
+  // What the contract refuses, such as an empty name.
+  const misfits = error?.fields.map(({ path, message }): Fault => {
+    const [, place, field = ''] = /indicators\.(\d+)\.(\w+)/.exec(path) ?? []
+    return { place: place === undefined ? null : Number(place), field, says: { zh: message, en: message } }
+  })
+  return saved ?? misfits ?? data?.faults ?? []
+}

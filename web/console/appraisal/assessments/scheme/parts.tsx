@@ -1,0 +1,144 @@
+/** The smaller parts of the page of a scheme: its units, their comments, its versions. */
+import { Button, Checkbox, Input } from 'antd'
+import { useState } from 'react'
+import { answerSchemeComment, getSchemeEdition } from '#contract/appraisal/schemes'
+import { Comment } from '../../../../shared/appraisal/assessments/assessed/Comments.tsx'
+import { call } from '../../../../shared/client.ts'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useAction, useWork } from '../../../../shared/query.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import type { Draft } from '../../../ui/field/draft.ts'
+import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import type { Chosen } from '../Chosen.tsx'
+import type { Typed, Work } from './edit.ts'
+
+interface Props {
+  work: Work
+  params: Chosen['params']
+}
+
+export function Units({ work: { units }, draft, isLocked }: { work: Work; draft: Draft<Typed>; isLocked: boolean }) {
+  const t = useT()
+  const { title, unitIds } = draft.value
+  return (
+    <section className="card scheme-narrow">
+      <Field label={t('schemes.units.title')}>
+        <Input disabled={isLocked} maxLength={60} value={title} onChange={({ target }) => draft.change({ title: target.value })} />
+      </Field>
+      <p className="quiet">{t('schemes.units.hint', { count: unitIds.length })}</p>
+      <Checkbox
+        disabled={isLocked}
+        checked={unitIds.length === units.length}
+        indeterminate={unitIds.length > 0 && unitIds.length < units.length}
+        onChange={({ target }) => draft.change({ unitIds: target.checked ? units.map(({ id }) => id) : [] })}
+      >
+        {t('schemes.units.all')}
+      </Checkbox>
+      <fieldset aria-label={t('schemes.parts.units')}>
+        {units.map(({ id, name }) => (
+          <Checkbox
+            key={id}
+            disabled={isLocked}
+            checked={unitIds.includes(id)}
+            onChange={({ target }) => draft.change({ unitIds: target.checked ? [...unitIds, id] : unitIds.filter((each) => each !== id) })}
+          >
+            {name}
+          </Checkbox>
+        ))}
+      </fieldset>
+    </section>
+  )
+}
+
+function Answering({ params, commentId }: Pick<Props, 'params'> & { commentId: string }) {
+  const t = useT()
+  const [answer, setAnswer] = useState('')
+  const { run, busy, problem } = useAction(answerSchemeComment)
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        run({ params, body: { commentId, answer } }).catch(() => {})
+      }}
+    >
+      <div className="scheme-answer">
+        <Input
+          aria-label={t('schemes.comments.how')}
+          placeholder={t('schemes.comments.how')}
+          maxLength={500}
+          value={answer}
+          onChange={({ target }) => setAnswer(target.value)}
+        />
+        <Button htmlType="submit" type="primary" loading={busy} disabled={answer.trim() === ''}>
+          {t('schemes.comments.answer')}
+        </Button>
+      </div>
+      <Refusal problem={problem} />
+    </form>
+  )
+}
+
+export function Comments({ work: { comments, commentsUntil, units, assessment }, params }: Props) {
+  const t = useT()
+  if (commentsUntil === null) return <Empty text={t('schemes.comments.notYet')} />
+  const silent = units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).map(({ name }) => name)
+  const content = comments.filter(({ text }) => text === null).map(({ unitName }) => unitName)
+  return (
+    <section className="card lined scheme-narrow">
+      {comments
+        .filter(({ text }) => text !== null)
+        .map((each) => (
+          <Comment key={each.id} comment={each}>
+            <Answering params={params} commentId={each.id} />
+          </Comment>
+        ))}
+      {content.length > 0 && <p className="quiet">{t('schemes.comments.content', { names: [...new Set(content)].join(' · ') })}</p>}
+      {silent.length > 0 && (
+        <p className="quiet">
+          {t(assessment.state === 'CONSULTING' ? 'schemes.comments.silent' : 'schemes.comments.stayedSilent', {
+            names: silent.join(' · '),
+          })}
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** @param onOpen takes an earlier version into the editor; absent once the scheme is locked */
+export function Editions({
+  work: { editions, edition },
+  params,
+  onOpen,
+}: Props & { onOpen: ((was: Pick<Typed, 'title' | 'scheme'>) => void) | undefined }) {
+  const [t, language] = [useT(), useLanguage()]
+  const { run, problem } = useWork((number: number) => call(getSchemeEdition, { params, query: { number } }))
+  return (
+    <section className="card lined scheme-narrow">
+      <Refusal problem={problem} />
+      {editions.map(({ number, byName, at, changes, isPublished }) => (
+        <div key={number}>
+          <div className="apart">
+            <p>
+              <b>{t('schemes.editions.number', { number })}</b>{' '}
+              {isPublished && <span className="tag">{t('schemes.editions.published')}</span>}{' '}
+              <span className="quiet">
+                {byName} · {showMoment(at, language)}
+              </span>
+            </p>
+            {onOpen !== undefined && number !== edition && (
+              <button type="button" className="text" onClick={() => void run(number).then(onOpen, () => {})}>
+                {t('schemes.editions.open', { number })}
+              </button>
+            )}
+          </div>
+          <ul className="points">
+            {changes.map((said) => (
+              <li key={said.en}>{t(said)}</li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </section>
+  )
+}

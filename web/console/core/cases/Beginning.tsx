@@ -1,0 +1,126 @@
+/** An organisation writes down something of its own: one form, and the case stands open. */
+import { Suspense, useState } from 'react'
+import { getAgency } from '#contract/directory/agencies'
+import { openCase, openMyCase } from '#contract/core/cases'
+import { getProcedure } from '#contract/core/procedures'
+import { getShown } from '#contract/core/publicCases'
+import { type Answers, isChosen } from '#procedures'
+import { type CaseShown, formOf, forOneself, type Guide, knownFrom, saidAlike } from '../../../shared/core/cases/said.ts'
+import { ElectionRequest } from '../../../shared/membership/elections/late.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Field } from '../../ui/field/Field.tsx'
+import { AreaField } from '../../party-life/floating/AreaField.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useUndo } from '../../ui/undo.tsx'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { CaseForm } from './CaseForm.tsx'
+
+interface BeginningProps {
+  organisationId: string
+  procedure: string
+  /** What it is about, where one comes from there. */
+  about?: string | undefined
+  /** Texts with which it comes filled in, by question; a member is their id, a space and their name. */
+  texts?: readonly (readonly [key: string, text: string])[]
+  /** Answers with which it comes filled in. */
+  known?: Answers
+  /** An earlier one, with whose answers it comes filled in. */
+  like?: CaseShown
+  /** Without an id it is the person's own, and not one of the organisation. */
+  onOpened: (caseId: string | undefined) => void
+  onClose?: () => void
+}
+
+export function Beginning({ procedure, about, like, known, texts = [], ...rest }: BeginningProps) {
+  const asked = useOperation(getProcedure, { params: { code: procedure }, query: {} })
+  const shown = useOperation(getShown, { params: { caseId: about ?? '' } }, { enabled: about !== undefined })
+  if (about !== undefined && shown.isPending) return null
+  if (procedure === 'election')
+    return (
+      <Suspense>
+        <ElectionRequest organisationId={rest.organisationId} onOpened={rest.onOpened} />
+      </Suspense>
+    )
+  const from =
+    like?.id ??
+    about ??
+    (known === undefined
+      ? texts.join()
+      : Object.values(known)
+          .map((one) => (isChosen(one) ? one.entryId : ''))
+          .join())
+  const textsFor = (guide: Guide) =>
+    Object.fromEntries(texts.flatMap(([key, text]) => answerOf(formOf(guide, guide.opens)[key]?.type, text).map((answer) => [key, answer])))
+  return (
+    <Answer asked={asked}>
+      {(guide) => (
+        <Form
+          key={from}
+          guide={guide}
+          from={from}
+          known={like === undefined ? { ...textsFor(guide), ...knownFrom(shown.data, procedure), ...known } : saidAlike(guide, like)}
+          {...rest}
+        />
+      )}
+    </Answer>
+  )
+}
+
+function answerOf(type: string | undefined, text: string): unknown[] {
+  const [memberId, ...name] = text.split(' ')
+  if (type === 'member') return [{ memberId, name: name.join(' ') }]
+  return type === 'text' || type === 'one of' ? [text] : []
+}
+
+interface FormProps extends Omit<BeginningProps, 'procedure' | 'about' | 'like' | 'texts'> {
+  guide: Guide
+  /** Whence it is known: what was typed from elsewhere is not found here. */
+  from: string
+  known: Answers
+}
+
+function Form({ organisationId, guide, from, known, onOpened, onClose }: FormProps) {
+  const t = useT()
+  const tell = useUndo()
+  const [there, own] = [useAction(openCase), useAction(openMyCase)]
+  // What people alone begin is their own, also at a desk: the answer comes to them.
+  const isOwn = guide.begins === null
+  const { busy, problem } = isOwn ? own : there
+  const agency = useOperation(getAgency, { params: { agencyId: organisationId } }, { enabled: guide.of === 'place' }).data
+  const isAbove = guide.of === 'place' && agency !== undefined && agency.level !== 'TOWNSHIP' && agency.level !== 'VILLAGE'
+  const [area, setArea] = useState<{ code: string; name: string } | null>(null)
+  const [caseId] = useState(() => newIdFor(`case.${guide.code}.${organisationId}.${from}`))
+  async function open(answers: Answers, clear: () => void) {
+    const body = { procedure: guide.code, version: guide.version, answers, ...(area === null ? {} : { areaCode: area.code }) }
+    try {
+      await (isOwn ? own.run({ params: { caseId }, body }) : there.run({ params: { organisationId, caseId }, body }))
+    } catch {
+      // Said at its question.
+      return
+    }
+    clear()
+    if (isOwn) tell(t('console.cases.sentOwn'))
+    onOpened(isOwn ? undefined : caseId)
+  }
+  return (
+    <CaseForm
+      code={guide.code}
+      before={known}
+      form={formOf(isOwn ? forOneself(guide) : guide, guide.opens)}
+      organisationId={organisationId}
+      name={caseId}
+      act={t('console.cases.send')}
+      busy={busy}
+      problem={problem}
+      onSend={(answers, clear) => void open(answers, clear)}
+      {...(onClose && { onClose })}
+    >
+      {isAbove && (
+        <Field label={t('console.cases.where')} wrong={problem?.of('body.areaCode')} wide>
+          <AreaField onlyHere code={area?.code ?? null} name={area?.name ?? ''} onArea={setArea} />
+        </Field>
+      )}
+    </CaseForm>
+  )
+}

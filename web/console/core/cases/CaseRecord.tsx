@@ -1,0 +1,310 @@
+/** One case for whoever has it: what it says, what they may do now, and how it came here. */
+import { Button, Input } from 'antd'
+import { lazy, Suspense, useState } from 'react'
+import { Link } from 'wouter'
+import { getCaseFile, getCasePaper } from '#contract/core/caseDocuments'
+import { eraseCase, getCase, revealCase, numberInParts } from '#contract/core/cases'
+import { type Answers, asked as askedIn, kindOf, peopleIn } from '#procedures'
+import { Attachments } from '../../../shared/core/cases/Attachments.tsx'
+import { isAboutMember, nameIn } from '../../../shared/core/cases/membership.ts'
+import {
+  answersInWords,
+  type CaseShown,
+  complainedOf,
+  formOf,
+  type Guide,
+  latestTo,
+  newIn,
+  overruledIn,
+  saidBefore,
+  whenTaken,
+} from '../../../shared/core/cases/said.ts'
+import { useGuide } from '../../../shared/core/cases/useGuide.ts'
+import { Voices } from '../../../shared/core/cases/Voices.tsx'
+import { addressOf, callForFile } from '../../../shared/client.ts'
+import { showDay, showUntil } from '../../../shared/dates.ts'
+import { ElectionPart } from '../../../shared/membership/elections/late.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useMayBegin } from '../../ui/permissions.ts'
+import { PlaceLink } from '../../ui/PlaceLink.tsx'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { Beginning } from './Beginning.tsx'
+import { Steps } from './Steps.tsx'
+import { Unsealing } from './Unsealing.tsx'
+
+const ReportRecord = lazy(async () => ({ default: (await import('../../public-services/reports/ReportRecord.tsx')).ReportRecord }))
+const AdmissionRecord = lazy(async () => ({ default: (await import('../../membership/admission/AdmissionsPage.tsx')).AdmissionRecord }))
+const CertificatePart = lazy(async () => ({ default: (await import('./CertificatePart.tsx')).CertificatePart }))
+
+interface CaseRecordProps {
+  organisationId: string
+  caseId: string
+}
+
+export function CaseRecord({ organisationId, caseId }: CaseRecordProps) {
+  // Another unit may have moved it a moment ago.
+  const asked = useOperation(getCase, { params: { organisationId, caseId } }, { staleTime: 0 })
+  const whole = asked.data
+  const guide = useGuide(whole)
+  if (whole?.procedure === 'report') return <ReportRecord organisationId={organisationId} caseId={caseId} />
+  if (whole?.procedure === 'admission') return <AdmissionRecord organisationId={organisationId} admissionId={caseId} />
+  return (
+    <Answer asked={asked}>
+      {(shown) => (guide === undefined ? null : <Shown organisationId={organisationId} whole={shown} guide={guide} />)}
+    </Answer>
+  )
+}
+
+/** So many of the latest words stand above the steps. */
+const mostWords = 3
+/** What says more than this and has a paper would push the steps out of sight: the paper stands for it. */
+const mostRows = 10
+
+function Shown({ organisationId, whole, guide }: { organisationId: string; whole: CaseShown; guide: Guide }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const address = useAddress()
+  const mayBegin = useMayBegin()
+  const [isNext, setNext] = useState(false)
+  const [opening] = whole.entries
+  // Whoever sends several alike writes only what is different.
+  const isOwn = whole.organisationId === organisationId && mayBegin(guide.begins, organisationId)
+  // What an office reports for its place is nobody's own.
+  const isForSomebody = whole.organisationId === null && peopleIn(opening?.answers ?? {}).length > 0
+  // What was said last stands where the next one judges: a visit, opinions, what a correction changed.
+  const said = whole.entries
+    .map((entry, i) => ({
+      entry,
+      rows: i === 0 || overruledIn(guide, whole.entries, i, say).length > 0 ? [] : newIn(guide, whole.entries, i, say),
+    }))
+    .filter(({ rows }) => rows.length > 0)
+  const isLong = ({ entry, rows }: (typeof said)[number]) => entry.paper !== null && rows.length > mostRows
+  const spoken = said.filter((one) => !isLong(one)).slice(-mostWords)
+  const letter = said.findLast(isLong)?.entry
+  /** In the time line, what holds no more is called so. Of the opening that alone is told, since the rest stands above. */
+  const saidThen = (i: number) => {
+    const overruled = overruledIn(guide, whole.entries, i, say)
+    return (i === 0 ? overruled : newIn(guide, whole.entries, i, say)).map(([question, answer]): [string, string] => [
+      overruled.some((row) => String(row) === String([question, answer])) ? t('console.cases.former', { question }) : question,
+      answer,
+    ])
+  }
+  const report = whole.procedure === 'whistle' && whole.end === null && opening?.answers['report']
+  // It may be read while the complaint is open.
+  const about = whole.end === null ? complainedOf(whole) : undefined
+  if (isNext)
+    return (
+      <Beginning
+        organisationId={organisationId}
+        procedure={guide.code}
+        like={whole}
+        onOpened={(id) => address.set({ case: id })}
+        onClose={() => setNext(false)}
+      />
+    )
+  return (
+    <div className="stack">
+      <p>
+        <b>{[isAboutMember(whole.procedure) && nameIn(opening?.answers), say(whole.words)].filter(Boolean).join(' · ')}</b> ·{' '}
+        {say(whole.stateWords)}
+        {whole.until !== undefined && ` · ${t('console.cases.standsUntil', { day: showDay(whole.until, language) })}`}
+      </p>
+      {whole.waitsFor.map(({ name, stands, due, time, late, yours }) => (
+        <p key={`${name.zh} ${stands?.zh}`} className={yours ? undefined : 'quiet'}>
+          {yours ? t('console.cases.yours') : say(name)}
+          {stands && ` · ${say(stands)}`}
+          {due !== null && ` · ${t('console.cases.until', { day: showUntil(due, time, language) })}`}{' '}
+          {late === true && <span className="flag late">{t('shared.turn.late')}</span>}
+        </p>
+      ))}
+      {whole.notice && <p className="quiet">{say(whole.notice)}</p>}
+      {whole.alike.length > 0 && <p className="late">{t('console.cases.alike', { numbers: whole.alike.map(numberInParts).join('、') })}</p>}
+      {whole.parts?.map(({ id, words, stateWords }) => (
+        <p key={id}>
+          <Button type="link" onClick={() => address.set({ case: id })}>
+            {say(words)}
+          </Button>
+          {say(stateWords)}
+        </p>
+      ))}
+      {spoken.map(({ entry, rows }) => (
+        <div key={entry.id} className="last-word">
+          <p>
+            <b>{say(entry.by)}</b> <span className="quiet">{say(entry.words)}</span>
+          </p>
+          <Rows rows={rows} />
+        </div>
+      ))}
+      {letter?.paper && (
+        <p>
+          <Paper organisationId={organisationId} caseId={whole.id} entryId={letter.id} name={say(letter.paper)} />
+        </p>
+      )}
+      <Steps organisationId={organisationId} whole={whole} guide={guide} />
+      <Suspense>{whole.certified === true && <CertificatePart organisationId={organisationId} whole={whole} />}</Suspense>
+      <Suspense>
+        {whole.procedure === 'election' && <ElectionPart organisationId={organisationId} whole={whole} PlaceLink={PlaceLink} />}
+      </Suspense>
+      {isOwn && whole.procedure !== 'election' && !askedIn(formOf(guide, guide.opens), {}).some(([, { type }]) => type === 'own') && (
+        <p>
+          <Button onClick={() => setNext(true)}>{t('console.cases.another')}</Button>
+        </p>
+      )}
+      {opening !== undefined && (
+        <>
+          <Said guide={guide} form={opening.form} answers={saidBefore(guide, whole.entries, opening.form)} />
+          <Attachments
+            answers={latestTo(whole.entries, opening.form)}
+            fetch={(fileId) => callForFile(getCaseFile, { params: { organisationId, caseId: whole.id, fileId } })}
+          />
+          {typeof report === 'string' && (
+            <Link href={`/reports?view=all&q=${encodeURIComponent(report)}`}>{t('console.cases.whistled')}</Link>
+          )}
+          {about !== undefined && (
+            <Button type="link" onClick={() => address.set({ case: about.entryId })}>
+              {t('console.cases.complainedOf')}
+            </Button>
+          )}
+          {whole.procedure === 'complaint' && <Unsealing organisationId={organisationId} caseId={whole.id} />}
+          {isForSomebody && <Reveal organisationId={organisationId} whole={whole} guide={guide} />}
+        </>
+      )}
+      {guide.local && <Voices about={whole.id} className="last-word" />}
+      {whole.clocks.map(({ words, sentence }) => (
+        <p key={words.zh} className="quiet">
+          {say(words)}：{say(sentence)}
+        </p>
+      ))}
+      <h3>{t('console.cases.happened')}</h3>
+      <ol className="time-line follows">
+        {whole.entries
+          .map((entry, i) => ({ entry, i }))
+          .toReversed()
+          .map(({ entry, i }) => (
+            <li key={entry.id}>
+              <b>{say(entry.words)}</b> <span className="quiet">{[whenTaken(guide, entry), say(entry.by)].join(' · ')}</span>{' '}
+              {!spoken.some((one) => one.entry === entry) && <Rows rows={saidThen(i)} />}
+              {(entry.paper !== null || (entry === opening && isForSomebody && kindOf(whole.procedure) !== 'past')) && (
+                <Paper
+                  organisationId={organisationId}
+                  caseId={whole.id}
+                  entryId={entry.id}
+                  name={entry.paper === null ? t('console.cases.receipt') : say(entry.paper)}
+                />
+              )}
+            </li>
+          ))}
+      </ol>
+      <p className="quiet">{numberInParts(whole.number)}</p>
+      <Erasing organisationId={organisationId} whole={whole} />
+    </div>
+  )
+}
+
+function Said({ guide, form, answers }: { guide: Guide; form: string | null; answers: Answers }) {
+  const say = useSay()
+  return <Rows rows={answersInWords(formOf(guide, form), answers, say)} />
+}
+
+const Rows = ({ rows }: { rows: readonly [question: string, answer: string][] }) => (rows.length === 0 ? null : <Facts facts={rows} />)
+
+/** Numbers in full, for whoever says why. */
+function Reveal({ organisationId, whole, guide }: { organisationId: string; whole: CaseShown; guide: Guide }) {
+  const t = useT()
+  const say = useSay()
+  const reading = useAction(revealCase)
+  const [answers, setAnswers] = useState<Answers>()
+  if (answers !== undefined) {
+    const numbers = answersInWords(formOf(guide, guide.opens), answers, say).filter(([, answer]) =>
+      /\d{10}/.test(answer.replaceAll(' ', '')),
+    )
+    return (
+      <p>
+        {t('console.cases.inFull')} <b>{numbers.map(([, answer]) => answer).join(' · ')}</b>
+      </p>
+    )
+  }
+  return (
+    <p>
+      <Button
+        type="link"
+        loading={reading.busy}
+        onClick={() => {
+          reading.run({ params: { organisationId, caseId: whole.id }, purpose: t('console.cases.purpose') }).then(
+            (read) => setAnswers(read.answers),
+            () => {},
+          )
+        }}
+      >
+        {t('console.cases.reveal')}
+      </Button>
+    </p>
+  )
+}
+
+/** For the office that keeps the file, once the case is closed. */
+function Erasing({ organisationId, whole }: { organisationId: string; whole: CaseShown }) {
+  const t = useT()
+  const language = useLanguage()
+  const erasing = useAction(eraseCase)
+  const [why, setWhy] = useState<string>()
+  const [gone, setGone] = useState<string>()
+  if (whole.personal === 'erased') {
+    return (
+      <p role="status">
+        {t('console.cases.erased')} {gone !== undefined && t('console.cases.eraseGone', { day: showDay(gone, language) })}
+      </p>
+    )
+  }
+  if (whole.personal === 'kept') return null
+  if (why === undefined) {
+    return (
+      <Button type="link" danger onClick={() => setWhy('')}>
+        {t('console.cases.erase')}
+      </Button>
+    )
+  }
+  return (
+    <form
+      className="member-form"
+      onSubmit={(event) => {
+        event.preventDefault()
+        erasing.run({ params: { organisationId, caseId: whole.id }, purpose: why }).then(
+          (done) => setGone(done.gone),
+          () => {},
+        )
+      }}
+    >
+      <Field label={t('console.cases.eraseWhy')} wide>
+        <Input value={why} required maxLength={200} onChange={(event) => setWhy(event.target.value)} />
+      </Field>
+      <Refusal problem={erasing.problem} />
+      <div className="buttons">
+        <Button danger htmlType="submit" loading={erasing.busy}>
+          {t('console.cases.eraseSure')}
+        </Button>
+        <Button onClick={() => setWhy(undefined)}>{t('console.cancel')}</Button>
+      </div>
+    </form>
+  )
+}
+
+function Paper({ organisationId, caseId, entryId, name }: { organisationId: string; caseId: string; entryId: string; name: string }) {
+  const input = { params: { organisationId, caseId, entryId } }
+  return (
+    <a
+      href={addressOf(getCasePaper, input)}
+      onClick={(event) => {
+        event.preventDefault()
+        void callForFile(getCasePaper, input).then((file) => window.open(URL.createObjectURL(file), '_blank'))
+      }}
+    >
+      {name}
+    </a>
+  )
+}

@@ -1,0 +1,94 @@
+/** The certificate of a case at an office: how it stands, and printing it, issuing it again and taking it back. */
+import { Button, Input, type InputRef } from 'antd'
+import { useState } from 'react'
+import { getCasePaper } from '#contract/core/caseDocuments'
+import { certificateStates, getCertificate, reissueCertificate, takeBackCertificate } from '#contract/core/certificates'
+import type { CaseShown } from '../../../shared/core/cases/said.ts'
+import { factsOf } from '../../../shared/core/certificates/translations.ts'
+import { callForFile } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useFile } from '../../../shared/download.ts'
+import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { useFirst } from '../../ui/field/first.ts'
+import { Facts } from '../../ui/list/Facts.tsx'
+
+const acts = { reissue: reissueCertificate, takeBack: takeBackCertificate }
+type Act = keyof typeof acts
+
+export function CertificatePart({ organisationId, whole }: { organisationId: string; whole: CaseShown }) {
+  const t = useT()
+  const language = useLanguage()
+  const params = { organisationId, caseId: whole.id }
+  const asked = useOperation(getCertificate, { params }, { staleTime: 0 })
+  const [act, setAct] = useState<Act>()
+  const paper = useFile(
+    (entryId: string) => callForFile(getCasePaper, { params: { ...params, entryId } }),
+    (file) => window.open(URL.createObjectURL(file), '_blank'),
+  )
+  const certificate = asked.data?.certificate
+  if (certificate === undefined || certificate === null) return <Refusal problem={asked.error} />
+  const { entryId, title, state, may } = certificate
+  return (
+    <section className="stack" aria-label={t('certificates.name')}>
+      <h3>
+        {title.zh === whole.words.zh ? t('certificates.name') : t(title)} ·{' '}
+        <span className={state === 'VALID' ? undefined : 'late'}>{t(certificateStates.words[state])}</span>
+      </h3>
+      <Facts facts={factsOf(certificate, language)} />
+      {act === undefined ? (
+        <div className="buttons">
+          {whole.personal !== 'erased' && (
+            <Button loading={paper.taking !== undefined} onClick={() => paper.take(entryId)}>
+              {t(state === 'TAKEN_BACK' ? 'certificates.printDecision' : 'certificates.print')}
+            </Button>
+          )}
+          {may.reissue && <Button onClick={() => setAct('reissue')}>{t('certificates.reissue')}</Button>}
+          {may.takeBack && (
+            <Button danger onClick={() => setAct('takeBack')}>
+              {t('certificates.takeBack')}
+            </Button>
+          )}
+        </div>
+      ) : (
+        <Why act={act} params={params} onClose={() => setAct(undefined)} />
+      )}
+      <Refusal problem={paper.problem} />
+    </section>
+  )
+}
+
+const words = {
+  reissue: { why: 'certificates.reissueWhy', means: 'certificates.reissueMeans', sure: 'certificates.reissueSure' },
+  takeBack: { why: 'certificates.takeBackWhy', means: 'certificates.takeBackMeans', sure: 'certificates.takeBackSure' },
+}
+
+function Why({ act, params, onClose }: { act: Act; params: { organisationId: string; caseId: string }; onClose: () => void }) {
+  const t = useT()
+  const acting = useAction(acts[act])
+  const [actId] = useState(newId)
+  const [reason, setReason] = useState('')
+  const first = useFirst<InputRef>()
+  return (
+    <form
+      className="stack"
+      onSubmit={(event) => {
+        event.preventDefault()
+        acting.run({ params: { ...params, actId }, body: { reason } }).then(onClose, () => {})
+      }}
+    >
+      <p className="quiet">{t(words[act].means)}</p>
+      <Field label={t(words[act].why)} wide>
+        <Input value={reason} ref={first} required maxLength={200} onChange={(event) => setReason(event.target.value)} />
+      </Field>
+      <Refusal problem={acting.problem} />
+      <div className="buttons">
+        <Button type="primary" danger={act === 'takeBack'} htmlType="submit" loading={acting.busy}>
+          {t(words[act].sure)}
+        </Button>
+        <Button onClick={onClose}>{t('console.cancel')}</Button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,98 @@
+/** 资讯和公开: what can be read from here, what it says, and what may be done about it. */
+import { Button } from 'antd'
+import { useLocation } from 'wouter'
+import { getProcedure } from '#contract/core/procedures'
+import { getShown, getShownFile, listShown } from '#contract/core/publicCases'
+import type { ReturnsOf } from '#contract/operation'
+import { Attachments } from '../../../shared/core/cases/Attachments.tsx'
+import { answersInWords, formOf } from '../../../shared/core/cases/said.ts'
+import { callForFile } from '../../../shared/client.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePages } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { pathOf, workPages } from '../../ui/areas.ts'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+
+type Row = ReturnsOf<typeof listShown>['items'][number]
+
+export function News() {
+  const t = useT()
+  const { post } = useSession()
+  const asked = usePages(listShown, { query: { limit: 50, ...(post === null ? {} : { county: post.county }) } })
+  const columns = useColumns()
+  return (
+    <ListPage
+      label={t('console.page.news')}
+      asked={asked}
+      empty={t('console.cases.noNews')}
+      columns={columns}
+      idOf={({ id }) => id}
+      beside={{ shown: (id) => ({ title: t('console.page.news'), body: <Reading id={id} /> }) }}
+    />
+  )
+}
+
+function useColumns(): Column<Row>[] {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  return [
+    { key: 'name', title: t('console.cases.about'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'what', title: t('console.cases.what'), cell: ({ words }) => say(words) },
+    { key: 'from', title: t('console.registers.whose'), cell: ({ organisationName }) => organisationName },
+    { key: 'on', title: t('console.cases.since'), cell: ({ on }) => showDay(on, language) },
+  ]
+}
+
+function Reading({ id }: { id: string }) {
+  const say = useSay()
+  const language = useLanguage()
+  const t = useT()
+  const [, go] = useLocation()
+  const asked = useOperation(getShown, { params: { caseId: id } })
+  const { procedure: code = '', version = 1 } = asked.data ?? {}
+  const guide = useOperation(
+    getProcedure,
+    { params: { code }, query: { version } },
+    { enabled: code !== '' && asked.data?.text === undefined },
+  ).data
+  return (
+    <Answer asked={asked}>
+      {({ name, organisationName, on, until, state, forms, leads, text }) => (
+        <div className="stack">
+          <h3>{name}</h3>
+          <p className="quiet">
+            {[
+              organisationName,
+              showDay(on, language),
+              say(state),
+              until === null ? '' : t('console.cases.until', { day: showDay(until, language) }),
+            ]
+              .filter(Boolean)
+              .join(' · ')}
+          </p>
+          {text !== undefined && <p className="prose">{text}</p>}
+          {Object.entries(forms).map(([form, answers]) => (
+            <div key={form}>
+              <Facts facts={guide === undefined ? [] : answersInWords(formOf(guide, form), answers, say)} />
+              <Attachments answers={answers} fetch={(fileId) => callForFile(getShownFile, { params: { caseId: id, fileId } })} />
+            </div>
+          ))}
+          <div className="buttons">
+            {leads
+              .filter(({ begins, own }) => begins || own)
+              .map(({ procedure, words, area }) => (
+                <Button key={procedure} onClick={() => go(`${pathOf(workPages[area], '')}?kind=${procedure}&new=yes&about=${id}`)}>
+                  {say(words)}
+                </Button>
+              ))}
+          </div>
+        </div>
+      )}
+    </Answer>
+  )
+}

@@ -1,0 +1,110 @@
+/** What an office may do in a case now, and the form of the step it chooses. */
+import { useQueryClient } from '@tanstack/react-query'
+import { Button } from 'antd'
+import { Suspense, useState } from 'react'
+import { takeStep } from '#contract/core/cases'
+import type { Answers } from '#procedures'
+import { type CaseShown, formOf, type Guide, saidBefore } from '../../../shared/core/cases/said.ts'
+import type { Problem } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { ElectionStep, isElectionStep } from '../../../shared/membership/elections/late.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { PlaceLink } from '../../ui/PlaceLink.tsx'
+import { useUndo } from '../../ui/undo.tsx'
+import { CaseForm } from './CaseForm.tsx'
+
+/** @param known what its forms come filled in with */
+export function Steps({
+  organisationId,
+  whole,
+  guide,
+  known = {},
+}: {
+  organisationId: string
+  whole: CaseShown
+  guide: Guide
+  known?: Answers
+}) {
+  const t = useT()
+  const say = useSay()
+  const tell = useUndo()
+  const queries = useQueryClient()
+  const taking = useAction(takeStep)
+  const [chosen, choose] = useState<CaseShown['steps'][number]>()
+  /** How many entries there were when the form was opened; undefined once they were told that it has changed. */
+  const [seen, setSeen] = useState<number>()
+  const [entryId, setEntryId] = useState(newId)
+  const params = { organisationId, caseId: whole.id }
+  async function take(step: CaseShown['steps'][number], answers: Answers, upon: number, clear = () => {}) {
+    try {
+      await taking.run({ params: { ...params, entryId }, body: { step: step.step, answers, seen: upon } })
+    } catch (error) {
+      // Somebody else was quicker: what holds now is shown, and what was typed stays.
+      await queries.invalidateQueries()
+      if ((error as Problem).code === 'STALE_VERSION') setSeen(undefined)
+      return
+    }
+    clear()
+    choose(undefined)
+    setEntryId(newId())
+    tell(t('console.cases.done', { step: say(step.words) }))
+  }
+  // The step for which a case waits stands first; one that somebody else has taken meanwhile is closed.
+  const steps = whole.steps.toSorted((a, b) => Number(a.quiet) - Number(b.quiet))
+  if (chosen !== undefined && steps.some(({ step }) => step === chosen.step)) {
+    if (isElectionStep(whole.procedure, chosen))
+      return (
+        <Suspense>
+          <ElectionStep
+            organisationId={organisationId}
+            whole={whole}
+            step={chosen}
+            PlaceLink={PlaceLink}
+            onDone={() => choose(undefined)}
+          />
+          <Button type="link" onClick={() => choose(undefined)}>
+            {t('console.cancel')}
+          </Button>
+        </Suspense>
+      )
+    // Once it has been corrected, what was typed upon the answers before is not found again.
+    const times = chosen.again ? whole.entries.slice(0, seen).filter(({ form }) => form === chosen.form).length : ''
+    return (
+      <CaseForm
+        code={guide.code}
+        form={formOf(guide, chosen.form)}
+        organisationId={whole.organisationId ?? undefined}
+        before={chosen.again ? saidBefore(guide, whole.entries, chosen.form) : known}
+        name={`${whole.id}.${chosen.step}.${times}`}
+        act={say(chosen.words)}
+        busy={taking.busy}
+        problem={taking.problem}
+        onSend={(answers, clear) => void take(chosen, answers, seen ?? whole.entries.length, clear)}
+        onClose={() => choose(undefined)}
+      >
+        {chosen.form === null && <p>{t('console.cases.noWayBack')}</p>}
+      </CaseForm>
+    )
+  }
+  return (
+    <div className="buttons">
+      {steps.map((step, n) => (
+        <Button
+          key={step.step}
+          type={n === 0 && !step.quiet ? 'primary' : step.quiet ? 'link' : 'default'}
+          loading={taking.busy}
+          onClick={() => {
+            if (step.form === null && !step.quiet) return void take(step, {}, whole.entries.length)
+            setSeen(whole.entries.length)
+            choose(step)
+          }}
+        >
+          {say(step.words)}
+        </Button>
+      ))}
+      <Refusal problem={taking.problem} />
+    </div>
+  )
+}

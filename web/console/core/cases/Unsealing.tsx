@@ -1,0 +1,43 @@
+/** Who reported: asked for with a reason, and shown once a head has agreed. */
+import { Button, Input } from 'antd'
+import { useState } from 'react'
+import { unsealReporter } from '#contract/public-services/dispatch'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Field, Refusal } from '../../ui/field/Field.tsx'
+
+export function Unsealing(params: { organisationId: string; caseId: string }) {
+  const t = useT()
+  const unsealing = useAction(unsealReporter)
+  // What was agreed to holds for this very reason, so it is still here afterwards.
+  const {
+    value: { purpose },
+    change,
+  } = useDraft(`unseal.${params.caseId}`, { purpose: '' })
+  const [who, setWho] = useState<{ name: string; phone: string }>()
+  return (
+    <details open={purpose !== '' || undefined}>
+      <summary>{t('console.unseal.title')}</summary>
+      <form
+        className="member-form"
+        onSubmit={(event) => {
+          event.preventDefault()
+          unsealing.run({ params, purpose }).then(setWho, () => {})
+        }}
+      >
+        <Field label={t('console.unseal.why')} hint={t('console.unseal.how')} wide>
+          <Input required maxLength={200} value={purpose} onChange={({ target }) => change({ purpose: target.value })} />
+        </Field>
+        <Refusal problem={unsealing.problem} />
+        {who === undefined ? (
+          <Button htmlType="submit" loading={unsealing.busy}>
+            {t('console.unseal.act')}
+          </Button>
+        ) : (
+          <b role="status">{`${who.name} ${who.phone}`}</b>
+        )}
+      </form>
+    </details>
+  )
+}

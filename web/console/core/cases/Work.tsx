@@ -1,0 +1,173 @@
+/** The procedures of one work area: a kind at a time, its cases, and the one that is open beside them. */
+import { type ComponentType, useState } from 'react'
+import { useLocation, useSearch } from 'wouter'
+import { listCases } from '#contract/core/cases'
+import { getProcedure, listProcedures } from '#contract/core/procedures'
+import type { ReturnsOf } from '#contract/operation'
+import { beginWords } from '../../../shared/core/cases/membership.ts'
+import type { Guide } from '../../../shared/core/cases/said.ts'
+import { useBegins } from '../../../shared/core/cases/useBegins.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePages } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { isWorkOf, kindPages } from '../../ui/areas.ts'
+import { Links } from '../../ui/Links.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import { Beginning } from './Beginning.tsx'
+import { CaseRecord } from './CaseRecord.tsx'
+import { listedIn, useCaseColumns } from './CaseTable.tsx'
+
+type Row = ReturnsOf<typeof listCases>['items'][number]
+type Kind = ReturnsOf<typeof listProcedures>['items'][number]
+export type WorkArea = Kind['area']
+
+/** Stands above a case that is open. */
+type Above = ComponentType<{ organisationId: string; caseId: string }> | undefined
+
+/** @param only the kinds that have this page to themselves */
+export function Work({ area, only, Above }: { area?: WorkArea; only?: string | readonly string[]; Above?: Above }) {
+  const { post } = useSession()
+  const asked = useOperation(listProcedures, {})
+  const isParty = useMay()('read:organisation')
+  const organisationId = post?.organisationId ?? ''
+  const waiting = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', limit: 50 } }, { enabled: post !== null })
+  if (waiting.isLoading) return null
+  return (
+    <Answer asked={asked}>
+      {({ items }) => {
+        const kinds = items.filter(
+          (kind) => [only].flat().includes(kind.code) || (kind.area === area && !(kind.code in kindPages) && isWorkOf(isParty, kind)),
+        )
+        const first =
+          kinds.find(({ code }) => waiting.data?.items.some(({ procedure }) => procedure === code)) ??
+          kinds.find(({ agencies }) => agencies && !isParty) ??
+          kinds[0]
+        return post === null ? null : (
+          <Kinds key={area ?? String(only)} organisationId={organisationId} kinds={kinds} opensOn={first?.code ?? ''} Above={Above} />
+        )
+      }}
+    </Answer>
+  )
+}
+
+interface KindsProps {
+  organisationId: string
+  kinds: Kind[]
+  /** Where something waits, else an agency's own work; it stays open when that is done. */
+  opensOn: string
+  Above: Above
+}
+
+function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
+  const [usual] = useState(opensOn)
+  const t = useT()
+  const say = useSay()
+  const mayBegin = useBegins()
+  const search = new URLSearchParams(useSearch())
+  // `say.what=…` fills in the question `what` of a new one.
+  const said = [...search].filter(([name]) => name.startsWith('say.'))
+  const kind = kinds.find(({ code }) => code === search.get('kind')) ?? kinds.find(({ code }) => code === usual)
+  const filters = useFilters({
+    kind: {
+      type: 'one of',
+      label: t('console.cases.what'),
+      options: kinds.filter(({ group }) => group?.zh === kind?.group?.zh).map(({ code }) => code),
+      nameOf: (code) => say(kinds.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
+      usual,
+      spread: true,
+      clears: ['case', 'new', 'about', ...said.map(([name]) => name)],
+    },
+    view: {
+      type: 'one of',
+      label: t('console.cases.title'),
+      options: ['all', 'waiting'],
+      nameOf: (each) => t(`console.cases.view.${each as 'all'}`),
+      usual: 'all',
+    },
+  })
+  const { kind: code, view } = filters.chosen
+  const guide = useOperation(getProcedure, { params: { code }, query: {} }, { enabled: code !== '' }).data
+  const asked = usePages(
+    listCases,
+    { params: { organisationId }, query: { view: view === 'waiting' ? 'waiting' : 'all', procedure: code, limit: 50 } },
+    { enabled: code !== '' },
+  )
+  const columns = useColumns(guide, asked.data?.items.some(({ name }) => name !== '') === true)
+  if (kind === undefined) return null
+  const begins = kind.begins === null ? kind.of === 'chosen' : mayBegin(kind)
+  return (
+    <ListPage
+      above={<Groups kinds={kinds} open={kind} />}
+      label={say(kind.words)}
+      filters={filters}
+      asked={asked}
+      empty={t('console.cases.noneYet')}
+      columns={columns}
+      idOf={({ id }) => id}
+      adds={begins && { words: t(beginWords(kind.code) ?? 'console.cases.add') }}
+      beside={{
+        case: (caseId) => ({
+          title: say(kind.words),
+          body: (
+            <>
+              {Above && <Above organisationId={organisationId} caseId={caseId} />}
+              <CaseRecord organisationId={organisationId} caseId={caseId} />
+            </>
+          ),
+        }),
+        new: () => ({
+          title: say(kind.words),
+          body: (
+            <Beginning
+              organisationId={organisationId}
+              procedure={code}
+              about={filters.address.get('about')}
+              texts={said.map(([name, text]) => [name.slice('say.'.length), text])}
+              onOpened={(id) =>
+                filters.address.set({ ...Object.fromEntries(said.map(([name]) => [name, undefined])), new: undefined, case: id })
+              }
+            />
+          ),
+        }),
+      }}
+    >
+      <p className="toolbar quiet">{say(kind.about)}</p>
+    </ListPage>
+  )
+}
+
+/** Many kinds stand in groups, one in sight at a time. */
+function Groups({ kinds, open }: { kinds: Kind[]; open: Kind }) {
+  const t = useT()
+  const say = useSay()
+  const [path] = useLocation()
+  const firsts = kinds.filter((kind) => kind === kinds.find(({ group }) => group?.zh === kind.group?.zh))
+  const links = firsts.map(({ code, group }) => ({
+    key: code,
+    href: `${path}?kind=${code}`,
+    name: group === undefined ? t('console.cases.everyday') : say(group),
+    current: group?.zh === open.group?.zh,
+  }))
+  return links.length < 2 ? null : <Links className="tabs" label={t('console.cases.what')} links={links} />
+}
+
+/** @param named they are about people */
+function useColumns(guide: Guide | undefined, named: boolean): Column<Row>[] {
+  const t = useT()
+  const said = useCaseColumns(guide)
+  return named && !listedIn(guide).some(([, { type }]) => type === 'member')
+    ? [{ key: 'name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> }, ...said]
+    : said
+}
+
+export const Moving = () => <Work only="transfer" />
+export const Elections = () => <Work only="election" />
+export const Standing = () => <Work area="membership" />
+export const Making = () => <Work area="education" />
+export const Governing = () => <Work area="governance" />
+export const Talent = () => <Work area="talent" />
+export const Figures = () => <Work area="data" />

@@ -1,0 +1,71 @@
+/** At a station node: what the other windows took and the platform does not have yet. */
+import { type Answers, peopleIn } from '#procedures'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { dismiss, type Noted, useNode } from './node.ts'
+import type { Desk } from './useDesk.ts'
+
+/** One for each case, the newest first; of a case that was refused, the refusal. */
+function useOthers({ taken }: Desk): Noted[] {
+  const notes = (useNode()?.notes ?? []).filter(({ caseId }) => !taken.some((own) => own.caseId === caseId))
+  const telling = (caseId: string) => {
+    const all = notes.filter((one) => one.caseId === caseId)
+    return all.find(({ stands }) => stands === 'refused') ?? all[0]
+  }
+  return notes.filter((one) => telling(one.caseId) === one).toReversed()
+}
+
+export function AtOthers({ desk }: { desk: Desk }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const all = useNode()?.notes ?? []
+  const others = useOthers(desk)
+  const { kit } = desk
+  if (others.length === 0 || kit === undefined) return null
+  const putAway = async (caseId: string) => {
+    for (const { id } of all.filter((one) => one.caseId === caseId && one.stands === 'refused')) await dismiss(kit.office.id, id)
+  }
+  return (
+    <section className="counter-others" aria-label={t('counter.node.others')}>
+      <h2>{t('counter.node.others')}</h2>
+      <ul className="lined">
+        {others.map(({ caseId, name, code, by, at, stands }) => {
+          const words = kit.offered.find((one) => one.code === code)?.words
+          return (
+            <li key={caseId}>
+              <b>{name || t('counter.node.some')}</b>
+              <Mark tone={stands === 'refused' ? 'bad' : 'wait'}>
+                {stands === 'paused' ? t('counter.node.paused', { by }) : t(`counter.stands.${stands}`)}
+              </Mark>
+              <small>{[words && say(words), t('counter.node.by', { by }), showMoment(at, language)].filter(Boolean).join(' · ')}</small>
+              {stands === 'refused' && (
+                <p className="note">
+                  {t('counter.node.refused', { by })}{' '}
+                  <button type="button" className="link" onClick={() => void putAway(caseId).catch(() => {})}>
+                    {t('counter.understood')}
+                  </button>
+                </p>
+              )}
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}
+
+/** Said as soon as the name is typed. It stops nothing: two people may share a name, and the platform joins what is the same. */
+export function TakenAlready({ desk, code, answers }: { desk: Desk; code: string; answers: Answers }) {
+  const t = useT()
+  const language = useLanguage()
+  const name = peopleIn(answers)[0]?.[1].name
+  const same = useOthers(desk).find((one) => one.stands !== 'refused' && one.code === code && one.name !== '' && one.name === name)
+  if (same === undefined) return null
+  return (
+    <p className="note" role="status">
+      {t('counter.node.already', { by: same.by, name, time: showMoment(same.at, language) })}
+    </p>
+  )
+}

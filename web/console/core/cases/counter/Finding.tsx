@@ -1,0 +1,83 @@
+/** The two searches of the counter: what somebody wants, and a case they have. Without a network each finds what this computer keeps. */
+import { useState } from 'react'
+import { listCases, numberInParts } from '#contract/core/cases'
+import { listItems } from '#contract/public-services/services'
+import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { findOffered, type Kit } from './kit.ts'
+import { Picker } from './Picker.tsx'
+import type { Desk } from './useDesk.ts'
+
+const most = 9
+
+export function FindItem({ kit, reached, onItem }: { kit: Kit; reached: boolean; onItem: (code: string) => void }) {
+  const t = useT()
+  const say = useSay()
+  const [typed, setTyped] = useState('')
+  const kept = findOffered(kit.offered, typed).slice(0, most)
+  // The platform also knows what an item is about, and items that are not kept.
+  const enabled = reached && kept.length === 0
+  const asked = useOperation(listItems, { query: { q: typed.trim(), limit: most } }, { enabled })
+  const others = enabled ? (asked.data?.items ?? []).map(({ name, ...item }) => ({ ...item, words: name })) : []
+  return (
+    <Picker
+      label={t('counter.item.label')}
+      hint={t('counter.item.hint')}
+      none={t('counter.item.none')}
+      typed={typed}
+      onType={setTyped}
+      late={enabled && asked.isPending}
+      found={[...kept, ...others].map(({ code, words, about }) => ({
+        key: code,
+        name: say(words),
+        note: say(about),
+        take: () => onItem(code),
+      }))}
+    />
+  )
+}
+
+interface FindCaseProps {
+  desk: Desk
+  organisationId: string
+  onSlip: (caseId: string) => void
+  onCase: (caseId: string) => void
+}
+
+export function FindCase({ desk, organisationId, onSlip, onCase }: FindCaseProps) {
+  const t = useT()
+  const say = useSay()
+  const [typed, setTyped] = useState('')
+  const q = typed.trim()
+  // Not for a part of a number: whose list is read is on record.
+  const enabled = desk.reached && q.length > 1 && !/^[\d\s-]{1,10}$/.test(q)
+  const asked = useOperation(listCases, { params: { organisationId }, query: { view: 'all', q, limit: most } }, { enabled, staleTime: 0 })
+  const isAnswered = enabled && !asked.isError
+  const digits = q.replaceAll(/[\s-]/g, '')
+  const here = desk.taken
+    .filter(({ stands }) => !isAnswered || stands === 'waiting' || stands === 'refused')
+    .filter(({ name, number }) => q !== '' && (name.includes(q) || number?.endsWith(digits) === true))
+    .map(({ caseId, name, words, stands }) => ({
+      key: `slip ${caseId}`,
+      name,
+      note: `${say(words)} · ${t(`counter.stands.${stands}`)}`,
+      take: () => onSlip(caseId),
+    }))
+  const there = (isAnswered ? (asked.data?.items ?? []) : []).map(({ id, name, words, stateWords, number }) => ({
+    key: id,
+    name,
+    note: [say(words), say(stateWords), numberInParts(number)].join(' · '),
+    take: () => onCase(id),
+  }))
+  return (
+    <Picker
+      label={t('counter.case.label')}
+      hint={t('counter.case.hint')}
+      none={q === '' ? '' : t(desk.reached ? 'console.cases.notFound' : 'counter.case.noneHere')}
+      typed={typed}
+      onType={setTyped}
+      late={enabled && asked.isPending}
+      found={[...here, ...there].slice(0, most)}
+    />
+  )
+}

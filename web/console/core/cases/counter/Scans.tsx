@@ -1,0 +1,149 @@
+/** The pages of papers, in their order and with their size. They stay on this computer, sealed, and travel right before their case. */
+import { useEffect, useId, useState } from 'react'
+import { putFile } from '#contract/portal/files'
+import { type Attached, mostOf } from '#procedures'
+import { call, Problem } from '../../../../shared/client.ts'
+import { newId } from '../../../../shared/device.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { storeOf } from '../../../../shared/offline/offline.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { showSize } from '../../../../shared/formatBytes.ts'
+
+/** An A4 page at 200 dots an inch. */
+const longestEdge = 2339
+/** What the platform takes (contract/portal/files.ts). */
+const mostBytes = 20 * 1024 * 1024
+
+/** A picture as a JPEG no larger than it need be to be read; a PDF as it is. @throws when it is neither */
+async function pageOf(file: File): Promise<Blob> {
+  if ((await file.slice(0, 5).text()) === '%PDF-' && file.size <= mostBytes) return new Blob([file], { type: 'application/pdf' })
+  const image = await createImageBitmap(file)
+  const scale = Math.min(1, longestEdge / Math.max(image.width, image.height))
+  const canvas = new OffscreenCanvas(Math.ceil(image.width * scale), Math.ceil(image.height * scale))
+  const pen = canvas.getContext('2d')
+  if (pen === null) throw new Error('no canvas')
+  // What is transparent would turn black.
+  pen.fillStyle = '#fff'
+  pen.fillRect(0, 0, canvas.width, canvas.height)
+  pen.drawImage(image, 0, 0, canvas.width, canvas.height)
+  image.close()
+  return canvas.convertToBlob({ type: 'image/jpeg', quality: 0.8 })
+}
+
+interface ScansProps {
+  label: string
+  hint: string | undefined
+  files: Attached[]
+  onFiles: (files: Attached[]) => void
+}
+
+export function Scans({ label, hint, files, onFiles }: ScansProps) {
+  const t = useT()
+  const id = useId()
+  const { accountId } = useSession().me
+  const [sizes, setSizes] = useState<ReadonlyMap<string, number>>(new Map())
+  const [failed, setFailed] = useState<string[]>([])
+  const [far, setFar] = useState<{ done: number; of: number }>()
+  const reading = far !== undefined
+  useEffect(() => {
+    const unknown = files.filter(({ fileId }) => !sizes.has(fileId))
+    if (unknown.length === 0) return
+    // Of one that has arrived it is not known here.
+    void storeOf(accountId)
+      .then((store) => Promise.all(unknown.map(async ({ fileId }) => [fileId, (await store?.file(fileId))?.size ?? 0] as const)))
+      .then((found) => setSizes((before) => new Map([...before, ...found])))
+  }, [accountId, files, sizes])
+  async function add(chosen: File[]) {
+    if (reading) return
+    if (files.length + chosen.length > mostOf.pages) return setFailed([t('counter.scans.most', { most: mostOf.pages })])
+    setFailed([])
+    setFar({ done: 0, of: chosen.length })
+    const store = await storeOf(accountId)
+    const added: Attached[] = []
+    // A scanner numbers its files: 2 comes before 10.
+    for (const [done, file] of chosen.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })).entries()) {
+      setFar({ done, of: chosen.length })
+      try {
+        const [page, fileId, name] = [await pageOf(file), newId(), file.name.slice(-120)]
+        await (store?.keepFile(fileId, page) ?? call(putFile, { params: { fileId }, query: { name }, body: page }))
+        added.push({ fileId, name, mediaType: page.type })
+      } catch (error) {
+        if (error instanceof DOMException && error.name === 'QuotaExceededError') {
+          // The pages that fitted give their room back: the case itself must still be written down.
+          for (const { fileId } of added.splice(0)) await store?.forgetFile(fileId)
+          setFailed([t('counter.scans.full', { count: chosen.length })])
+          break
+        }
+        const why = error instanceof Problem ? error.message : t('counter.scans.unreadable')
+        setFailed((before) => [...before, `${file.name}: ${why}`])
+      }
+    }
+    onFiles([...files, ...added])
+    setFar(undefined)
+  }
+  const remove = (gone: Attached) => {
+    onFiles(files.filter((file) => file !== gone))
+    void storeOf(accountId).then((store) => store?.forgetFile(gone.fileId))
+  }
+  const sizeOf = (some: readonly Attached[]) => {
+    const bytes = some.reduce((sum, { fileId }) => sum + (sizes.get(fileId) ?? 0), 0)
+    return bytes === 0 ? '' : showSize(bytes)
+  }
+  return (
+    <div className="counter-scans" role="group" aria-label={label} aria-busy={reading}>
+      <div className="files" data-stop="">
+        <label className="link" htmlFor={id}>
+          {t('counter.scans.add')} <kbd aria-hidden>{t('counter.scans.key')}</kbd>
+        </label>
+        <input
+          id={id}
+          className="unseen"
+          type="file"
+          accept="image/*,application/pdf"
+          multiple
+          onChange={({ target }) => {
+            void add([...(target.files ?? [])])
+            target.value = ''
+          }}
+        />
+        <span className="quiet" role="status">
+          {reading
+            ? t('counter.scans.reading', far)
+            : files.length > 0
+              ? t('counter.scans.sum', { count: files.length, size: sizeOf(files) })
+              : hint}
+        </span>
+      </div>
+      <ol className="points" hidden={files.length === 0}>
+        {files.map((file, n) => (
+          <li key={file.fileId}>
+            {file.name} <small>{sizeOf([file])}</small>
+            <button
+              type="button"
+              className="text"
+              aria-label={t('counter.scans.earlier', { name: file.name })}
+              disabled={n === 0 || reading}
+              onClick={() => onFiles([...files.slice(0, n - 1), file, ...files.slice(n - 1).filter((other) => other !== file)])}
+            >
+              ↑
+            </button>
+            <button
+              type="button"
+              className="text"
+              disabled={reading}
+              aria-label={t('console.removeNamed', { name: file.name })}
+              onClick={() => remove(file)}
+            >
+              ×
+            </button>
+          </li>
+        ))}
+      </ol>
+      {failed.map((line) => (
+        <p key={line} className="wrong" role="alert">
+          {line}
+        </p>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,62 @@
+/** Beside the window: whether the platform is reached, how many numbers are left, what was taken here, and at a station node what the others took. */
+import type { KeyboardEvent } from 'react'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { AtOthers } from './AtOthers.tsx'
+import { useNode } from './node.ts'
+import type { Taken } from './slips.ts'
+import type { Desk } from './useDesk.ts'
+
+const tones = { waiting: 'wait', refused: 'bad', merged: 'accent', arrived: 'ok' } as const
+
+function onKey(event: KeyboardEvent<HTMLButtonElement>) {
+  const row = event.currentTarget.parentElement
+  const next = event.key === 'ArrowDown' ? row?.nextElementSibling : event.key === 'ArrowUp' ? row?.previousElementSibling : undefined
+  if (next === undefined) return
+  event.preventDefault()
+  next?.querySelector('button')?.focus()
+}
+
+export function TakenHere({ desk, onTaken }: { desk: Desk; onTaken: (taken: Taken) => void }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const { reached, left, taken, store } = desk
+  const node = useNode()
+  const count = (stands: Taken['stands']) => taken.filter((one) => one.stands === stands).length
+  return (
+    <aside className={`card counter-taken${node === undefined ? '' : ' shared'}`} aria-label={t('counter.here')}>
+      <div className="apart">
+        <h2>{t('counter.here')}</h2>
+        <Mark tone={reached ? 'ok' : 'wait'}>{t(reached ? 'counter.reached' : 'counter.away')}</Mark>
+      </div>
+      <p className="quiet" role="status">
+        {[
+          count('refused') > 0 && t('counter.refused', { count: count('refused') }),
+          count('waiting') > 0 && t('counter.waiting', { count: count('waiting') }),
+          node !== undefined && t(`counter.node.${node.stands}`),
+          store === null && t('counter.keepsNothing'),
+          left !== undefined && t(left === 0 ? 'counter.noneLeft' : 'counter.left', { count: left }),
+        ]
+          .filter(Boolean)
+          .join(' · ')}
+      </p>
+      {taken.length === 0 && <p className="quiet">{t('counter.noneYet')}</p>}
+      <ul className="lined">
+        {taken.map((one, n) => (
+          <li key={one.caseId}>
+            <button type="button" tabIndex={n === 0 ? 0 : -1} onKeyDown={onKey} onClick={() => onTaken(one)}>
+              <b>{one.name || say(one.words)}</b>
+              <Mark tone={tones[one.stands]}>{t(`counter.stands.${one.stands}`)}</Mark>
+              <small>
+                {say(one.words)} · {showMoment(one.at, language)}
+              </small>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <AtOthers desk={desk} />
+    </aside>
+  )
+}

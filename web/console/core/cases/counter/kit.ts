@@ -1,0 +1,66 @@
+/** What a counter keeps to serve people without a network: its office, the places around it, and the form of everything that can be applied for. */
+import { getAgency } from '#contract/directory/agencies'
+import { listChildAreas } from '#contract/directory/areas'
+import type { ReturnsOf } from '#contract/operation'
+import { getProcedure, listProcedures } from '#contract/core/procedures'
+import { listItemForms } from '#contract/public-services/services'
+import { type Carried, findable, findAmong, type Form } from '#procedures'
+import { formOf, type Guide } from '../../../../shared/core/cases/said.ts'
+import { isServed } from '../../../../shared/core/cases/useBegins.ts'
+import { call } from '../../../../shared/client.ts'
+
+/** Something that is applied for, as far as a counter needs it. */
+export interface Offered extends Pick<Guide, 'code' | 'version' | 'words' | 'about' | 'promised'> {
+  spelt: string
+  form: Form<Carried>
+  /** The step by which this office ends it on the spot. */
+  spot?: { step: string; words: Guide['words']; form: Form<Carried> }
+}
+
+export interface Place {
+  code: string
+  name: string
+}
+
+export interface Kit {
+  office: ReturnsOf<typeof getAgency>
+  /** Where those who come live, the office's own place first. */
+  places: Place[]
+  offered: Offered[]
+}
+
+/** Does this office answer for a matter at a level? What no department of its place has, falls to whoever has `ANY`. */
+const answersFor = ({ level, matters, departments }: Kit['office'], side: { matter: string; level: string }): boolean => {
+  const has = (all: readonly string[]) => all.includes(side.matter)
+  return level === side.level && (has(matters) || (matters.includes('ANY') && !departments.some((other) => has(other.matters))))
+}
+
+export function offeredOf(office: Kit['office'], guide: Guide, spelt = ''): Offered {
+  const { code, version, words, about, promised, spot } = guide
+  const own = spot !== undefined && answersFor(office, spot)
+  const form = formOf(guide, guide.opens)
+  return { code, version, words, about, promised, spelt, form, ...(own && { spot: { ...spot, form: formOf(guide, spot.form) } }) }
+}
+
+/** @throws Problem */
+export async function fetchKit(agencyId: string): Promise<Kit> {
+  const [office, { items: others }] = await Promise.all([call(getAgency, { params: { agencyId } }), call(listProcedures, {})])
+  const isNear = office.level === 'TOWNSHIP' || office.level === 'VILLAGE'
+  const below = isNear || office.level === 'COUNTY' ? (await call(listChildAreas, { params: { code: office.areaCode } })).items : []
+  const places = [
+    ...(isNear ? [{ code: office.areaCode, name: office.areaName }] : []),
+    ...[...office.alsoFor, ...below].map(({ code, name }) => ({ code, name })),
+  ]
+  const offered: Offered[] = []
+  for (let cursor: string | null | undefined; cursor !== null;) {
+    const page: ReturnsOf<typeof listItemForms> = await call(listItemForms, { query: { limit: 200, cursor } })
+    offered.push(...page.items.map((guide) => offeredOf(office, guide, guide.spelt)))
+    cursor = page.next
+  }
+  const served = others.filter(isServed)
+  const guides = served.map(async ({ code, spelt }) => offeredOf(office, await call(getProcedure, { params: { code } }), spelt))
+  return { office, places, offered: [...offered, ...(await Promise.all(guides))] }
+}
+
+export const findOffered = (offered: readonly Offered[], typed: string): Offered[] =>
+  findAmong(offered, typed, ({ words, about, spelt }) => findable(words, about, spelt))

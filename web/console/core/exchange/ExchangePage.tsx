@@ -1,0 +1,202 @@
+/** 内外网交换: what leaves, what arrives, and with whom this zone is paired. The same in both zones. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import * as exchange from '#contract/core/exchange'
+import type { ReturnsOf } from '#contract/operation'
+import { call, callForFile } from '../../../shared/client.ts'
+import { showMoment } from '../../../shared/dates.ts'
+import { addWords, useLanguage, useT } from '../../../shared/i18n.ts'
+import en from '../../../shared/core/exchange/i18n/exchange.en.json'
+import zh from '../../../shared/core/exchange/i18n/exchange.zh.json'
+import { useAction, useOperation, useWork } from '../../../shared/query.ts'
+import { keepFile } from '../../../shared/download.ts'
+import { newId } from '../../../shared/device.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { Beside } from '../../ui/list/SplitView.tsx'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { Choose, Typed } from './parts.tsx'
+import { Summary } from './Summary.tsx'
+import './exchange.css'
+
+addWords({ exchange: zh }, { exchange: en })
+
+interface Shown {
+  now: ReturnsOf<typeof exchange.getExchange>
+}
+
+const tones = { MADE: 'wait', APPROVED: 'accent', LEFT: 'calm', ASKED: 'late', CONFIRMED: 'ok' } as const
+const otherOf = ({ zone }: Shown['now']) => exchange.zones.words[zone === 'extranet' ? 'intranet' : 'extranet']
+const toneOf = (code: (typeof exchange.findings)[number]) =>
+  code === 'TAKEN' || code === 'RECEIPT' ? 'ok' : code === 'TWICE' || code === 'LATE' ? 'calm' : 'bad'
+
+/** Packages are approved in their order, each by somebody who has not made it. */
+function toApprove({ packages }: Shown['now']) {
+  const first = packages.filter(({ state }) => state === 'MADE').pop()
+  return first?.isMine === false ? first : undefined
+}
+
+const quietly = (work: Promise<unknown>) => void work.catch(() => {})
+
+export function ExchangePage() {
+  const t = useT()
+  const asked = useOperation(exchange.getExchange, {}, { refetchInterval: 5000 })
+  const [openId, open] = useState<string | null>()
+  const close = () => open(null)
+  const next = asked.data && toApprove(asked.data)
+  // Whoever comes to approve finds the earliest package open, and after it the next.
+  const one = openId === undefined ? next : asked.data?.packages.find(({ id }) => id === openId)
+  const list = (
+    <Answer asked={asked}>
+      {(now) => (
+        <div className="stack cards reading">
+          {now.pairedWith !== null && <Leaving now={now} onOpen={open} />}
+          {now.pairedWith !== null && <Arriving now={now} />}
+          <Pairing now={now} />
+        </div>
+      )}
+    </Answer>
+  )
+  const body = one && <Summary one={one} isNext={one === next} onDone={() => open(undefined)} />
+  const record = one && { key: one.id, title: t('exchange.package', one), wide: true, body }
+  return <Beside list={list} record={record ?? null} onClose={close} />
+}
+
+function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
+  const t = useT()
+  const make = useWork(async () => {
+    while ((await call(exchange.makePackage, { params: { packageId: newId() }, body: {} })).more);
+  })
+  const file = useWork(async (packageId: string) => keepFile(await callForFile(exchange.getPackageFile, { params: { packageId } })))
+  const code = useAction(exchange.typeCode)
+  const putBack = useAction(exchange.putBack)
+  const next = toApprove(now)
+  const waiting = now.waiting.map(({ words, count }) => t('exchange.count', { words: t(words), count })).join(' · ')
+  return (
+    <section>
+      <h2>{t('exchange.leaving', { zone: t(otherOf(now)) })}</h2>
+      <div className="exchange-row">
+        <span className="quiet">{waiting || t('exchange.nothing')}</span>
+        {waiting && (
+          <Button type="primary" loading={make.busy} onClick={() => quietly(make.run(undefined))}>
+            {t('exchange.make')}
+          </Button>
+        )}
+      </div>
+      {now.packages.map((one) => (
+        <div className="exchange-row" key={one.id}>
+          <b>{t('exchange.package', one)}</b>
+          <Mark tone={tones[one.state]}>{t(exchange.packageStates.words[one.state])}</Mark>
+          <span className="quiet">
+            {t('exchange.made', one)}
+            {one.approvedBy !== null && ` · ${t('exchange.approvedBy', one)}`}
+          </span>
+          <Button type={one === next ? 'default' : 'text'} onClick={() => onOpen(one.id)}>
+            {t(one === next ? 'exchange.toApprove' : 'exchange.read')}
+          </Button>
+          {one.state !== 'MADE' && (
+            <Button type={one.state === 'APPROVED' || one.state === 'ASKED' ? 'primary' : 'text'} onClick={() => quietly(file.run(one.id))}>
+              {t('exchange.download')}
+            </Button>
+          )}
+        </div>
+      ))}
+      {now.keptBack.map(({ stream, key, words, line, by }) => (
+        <div className="inset" key={stream + key}>
+          <Mark tone="late">{t('exchange.keptBy', { by })}</Mark>
+          <p>
+            <b>{t(words)}</b> {line ?? t('exchange.gone', { key })}
+          </p>
+          <p className="quiet">{t('exchange.settle')}</p>
+          <Button onClick={() => quietly(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
+        </div>
+      ))}
+      {now.refusedThere > 0 && <Mark tone="bad">{t('exchange.refusedThere', { count: now.refusedThere })}</Mark>}
+      {now.packages.some(({ state }) => state === 'LEFT') && (
+        <Typed label={t('exchange.typed')} onTyped={(text) => code.run({ body: { code: text } })} />
+      )}
+      <Refusal problem={make.problem ?? file.problem ?? code.problem ?? putBack.problem} />
+    </section>
+  )
+}
+
+function Arriving({ now }: Shown) {
+  const t = useT()
+  const language = useLanguage()
+  // The journal knows no names of files.
+  const [unread, setUnread] = useState<string[]>([])
+  const bring = useWork(async (files: File[]) => {
+    setUnread([])
+    for (const body of files) {
+      const { findings } = await call(exchange.importFile, { body })
+      if (findings.every(({ code }) => toneOf(code) === 'bad')) setUnread((names) => [...names, body.name])
+    }
+  })
+  const receipt = useWork(async () => keepFile(await callForFile(exchange.getReceiptFile, {})))
+  const retry = useAction(exchange.retryRefused)
+  return (
+    <section>
+      <h2>{t('exchange.arriving', { zone: t(otherOf(now)) })}</h2>
+      <div className="exchange-row">
+        <Choose label={t('exchange.import')} busy={bring.busy} onChosen={bring.run} />
+        <Button onClick={() => quietly(receipt.run(undefined))}>{t('exchange.receipt')}</Button>
+        {now.missing.length > 0 && <Mark tone="late">{t('exchange.missing', { numbers: now.missing.join(', ') })}</Mark>}
+      </div>
+      <Refusal problem={bring.problem ?? receipt.problem ?? retry.problem} />
+      {unread.length > 0 && <p role="alert">{t('exchange.unread', { names: unread.join(', ') })}</p>}
+      {now.code && (
+        <p>
+          {t('exchange.code', now.code)} <code>{now.code.text}</code>
+        </p>
+      )}
+      {now.entering > 0 && <p className="quiet">{t('exchange.entering', { count: now.entering })}</p>}
+      {now.refusedHere > 0 && (
+        <div className="inset">
+          <Mark tone="bad">{t('exchange.refusedHere', { count: now.refusedHere })}</Mark>
+          {now.refused.map(({ words, key, line, why }) => (
+            <p key={words.en + key}>
+              <b>{t(words)}</b> {line || key} · {t(why)}
+            </p>
+          ))}
+          <Button onClick={() => quietly(retry.run({ body: {} }))}>{t('exchange.retry')}</Button>
+        </div>
+      )}
+      <div role="log" className="exchange-log">
+        {now.journal.map(({ id, at, code, sentence }) => (
+          <p key={id}>
+            <span className="quiet">{showMoment(at, language)}</span>
+            <Mark tone={toneOf(code)}>{t(exchange.findings.words[code])}</Mark>
+            <span>{t(sentence)}</span>
+          </p>
+        ))}
+      </div>
+    </section>
+  )
+}
+
+function Pairing({ now }: Shown) {
+  const t = useT()
+  const offer = useWork(async ([file]: File[]) => file && call(exchange.offerCard, { body: { card: await file.slice(0, 20_000).text() } }))
+  const confirm = useAction(exchange.confirmCard)
+  return (
+    <section>
+      <h2>{t('exchange.pairing')}</h2>
+      <Facts
+        facts={[
+          [t('exchange.ours'), <code key="ours">{now.fingerprint}</code>],
+          [t('exchange.theirs'), now.pairedWith === null ? t('exchange.unpaired') : <code key="theirs">{now.pairedWith}</code>],
+        ]}
+      />
+      <div className="exchange-row">
+        <Button onClick={() => keepFile(new File([now.card], `${now.zone}.card`))}>{t('exchange.card')}</Button>
+        <Choose label={t('exchange.offer')} busy={offer.busy} onChosen={offer.run} />
+      </div>
+      {now.offered && <p className="quiet">{t('exchange.offered', now.offered)}</p>}
+      {now.offered?.isMine === false && (
+        <Typed label={t('exchange.fingerprint')} onTyped={(fingerprint) => confirm.run({ body: { fingerprint } })} />
+      )}
+      <Refusal problem={offer.problem ?? confirm.problem} />
+    </section>
+  )
+}

@@ -1,0 +1,97 @@
+/** What a package holds, for whoever approves it. */
+import { Button, Checkbox } from 'antd'
+import { useState } from 'react'
+import { approvePackage, type getExchange, getSummary, unpackPackage } from '#contract/core/exchange'
+import type { ReturnsOf } from '#contract/operation'
+import { useT } from '../../../shared/i18n.ts'
+import zh from '../../../shared/core/exchange/i18n/exchange.zh.json'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+
+/** Every field as it leaves. One that has no words yet stands under its name in the list of released things. */
+function Fields({ whole }: { whole: string }) {
+  const t = useT()
+  const shown = (value: unknown) =>
+    typeof value === 'string' ? value : typeof value === 'boolean' ? t(value ? 'exchange.yes' : 'exchange.no') : JSON.stringify(value)
+  return (
+    <dl className="facts exchange-whole">
+      {Object.entries(JSON.parse(whole) as object).map(([name, value]) => (
+        <div key={name}>
+          <dt>{name in zh.fields ? t(`exchange.fields.${name as keyof typeof zh.fields}`) : name}</dt>
+          <dd>{shown(value)}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+interface SummaryProps {
+  one: ReturnsOf<typeof getExchange>['packages'][number]
+  /** It is the one that this person can approve now. */
+  isNext: boolean
+  onDone: () => void
+}
+
+export function Summary({ one, isNext, onDone }: SummaryProps) {
+  const t = useT()
+  const params = { packageId: one.id }
+  const asked = useOperation(getSummary, { params })
+  const approve = useAction(approvePackage)
+  const unpack = useAction(unpackPackage)
+  const [keptBack, keepBack] = useState<{ stream: string; key: string }[]>([])
+  const isOpen = one.state === 'MADE'
+  const finish = (work: Promise<unknown>) => void work.then(onDone, () => {})
+  return (
+    <Answer asked={asked}>
+      {({ digest, parts }) => (
+        <div className="stack">
+          {parts.map(({ words, count, items }) => (
+            <section key={words.en}>
+              <h3>{t('exchange.count', { words: t(words), count })}</h3>
+              {items.map(({ stream, key, line, whole }) => (
+                <div className="inset" key={key}>
+                  {whole === null ? <p>{line ?? t('exchange.gone', { key })}</p> : <Fields whole={whole} />}
+                  {isOpen && whole !== null && (
+                    <Checkbox
+                      onChange={({ target }) =>
+                        keepBack(
+                          target.checked ? [...keptBack, { stream, key }] : keptBack.filter((it) => it.key !== key || it.stream !== stream),
+                        )
+                      }
+                    >
+                      {t('exchange.keepBack')}
+                    </Checkbox>
+                  )}
+                </div>
+              ))}
+              {items.length < count && (
+                <p className="quiet">{t(items.length === 0 ? 'exchange.emptied' : 'exchange.samples', { count: items.length })}</p>
+              )}
+            </section>
+          ))}
+          {isOpen && !isNext && <p className="quiet">{t(one.isMine ? 'exchange.another' : 'exchange.earlier')}</p>}
+          {keptBack.length > 0 && <p role="status">{t('exchange.keptBack', { count: keptBack.length })}</p>}
+          {isOpen && (
+            <div className="buttons">
+              {isNext && (
+                <Button
+                  type="primary"
+                  disabled={keptBack.length > 0}
+                  loading={approve.busy}
+                  onClick={() => finish(approve.run({ params, body: { digest } }))}
+                >
+                  {t('exchange.approve')}
+                </Button>
+              )}
+              <Button loading={unpack.busy} onClick={() => finish(unpack.run({ params, body: { keptBack } }))}>
+                {t('exchange.unpack')}
+              </Button>
+            </div>
+          )}
+          <Refusal problem={approve.problem ?? unpack.problem} />
+        </div>
+      )}
+    </Answer>
+  )
+}

@@ -1,0 +1,16 @@
+import { useLocation } from 'wouter'
+import { Ringing } from '../../../shared/core/rooms/Ringing.tsx'
+import { useSession } from '../../../shared/session.tsx'
+import { consolePath } from '../../ui/address.ts'
+
+/** Calls that come in on the console. */
+export function Calls() {
+  const [, go] = useLocation()
+  const { post } = useSession()
+  function open(href: string) {
+    const path = consolePath(href, post?.organisationId ?? '')
+    if (path === null) location.assign(href)
+    else go(path)
+  }
+  return <Ringing open={open} />
+}

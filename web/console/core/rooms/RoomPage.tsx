@@ -1,0 +1,21 @@
+/** A room by itself on the console: a call that was made or answered here. */
+import { getRoomRecord } from '#contract/core/rooms'
+import { useOperation } from '../../../shared/query.ts'
+import { Room } from '../../../shared/core/rooms/Room.tsx'
+import { RoomRecord } from '../../../shared/core/rooms/RoomRecord.tsx'
+import { useT } from '../../../shared/core/rooms/translations.ts'
+
+export function RoomPage({ roomId }: { roomId: string }) {
+  const t = useT()
+  const title = useOperation(getRoomRecord, { params: { roomId } }).data?.title
+  return (
+    <div className="selected">
+      <header className="selected-head">
+        <h1>{title ?? t('rooms.title')}</h1>
+      </header>
+      <div className="page">
+        <Room roomId={roomId} after={<RoomRecord roomId={roomId} />} />
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,65 @@
+/** 本机构: what the head of a government agency keeps right: name, address, telephone and hours, which department answers for what, and which of those below is closed. */
+import { getAgency, matters } from '#contract/directory/agencies'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { Beside } from '../../ui/list/SplitView.tsx'
+import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Agency, AgencyRecord } from './AgencyRecord.tsx'
+
+export function AgencyPage() {
+  const t = useT()
+  const address = useAddress()
+  const { post } = useSession()
+  const columns = useColumns()
+  const asked = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
+  return (
+    <Answer asked={asked}>
+      {(agency) => {
+        const all: Agency[] = [agency, ...agency.departments, ...agency.stations]
+        const open = all.find(({ id }) => id === address.get('agency'))
+        return (
+          <Beside
+            list={
+              <>
+                <div className="toolbar">
+                  <span className="quiet">{t('console.agencies.note')}</span>
+                </div>
+                <Rows
+                  label={t('console.agencies.title')}
+                  columns={columns}
+                  rows={all}
+                  idOf={({ id }) => id}
+                  openId={open?.id}
+                  onOpen={({ id }) => address.set({ agency: id })}
+                />
+              </>
+            }
+            record={
+              open === undefined
+                ? null
+                : { key: open.id, title: open.name, body: <AgencyRecord agency={open} government={agency} all={all} /> }
+            }
+            onClose={() => address.set({ agency: undefined })}
+          />
+        )
+      }}
+    </Answer>
+  )
+}
+
+function useColumns(): Column<Agency>[] {
+  const t = useT()
+  return [
+    { key: 'name', title: t('console.agencies.name'), cell: ({ name }) => <b>{name}</b> },
+    {
+      key: 'matters',
+      title: t('console.agencies.matters'),
+      cell: (agency) => agency.matters.map((each) => t(matters.words[each])).join('、') || '—',
+    },
+    { key: 'phone', title: t('console.agencies.phone'), cell: ({ phone }) => phone || '—' },
+    { key: 'hours', title: t('console.agencies.hours'), cell: ({ hours }) => hours || '—', spare: true },
+  ]
+}

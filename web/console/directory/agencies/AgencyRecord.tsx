@@ -1,0 +1,53 @@
+import { type getAgency, matters, putCharge } from '#contract/directory/agencies'
+import type { ReturnsOf } from '#contract/operation'
+import { listRegisters } from '#contract/directory/registers'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { EntryRecord } from '../registers/EntryRecord.tsx'
+import { Closing } from './Closing.tsx'
+
+export type Agency = ReturnsOf<typeof getAgency>['departments'][number]
+
+interface AgencyRecordProps {
+  agency: Agency
+  /** Of whose place it is; says who answers for what. */
+  government: Agency
+  /** The government and those below it. */
+  all: readonly Agency[]
+}
+
+/** What an agency says of itself, and what it answers for. */
+export function AgencyRecord({ agency, government, all }: AgencyRecordProps) {
+  const t = useT()
+  const charging = useAction(putCharge)
+  const registers = useOperation(listRegisters, {})
+  const register = registers.data?.items.find(({ isPlace }) => isPlace)
+  const left = matters.filter((matter) => !agency.matters.includes(matter))
+  return (
+    <>
+      {register && <EntryRecord organisationId={agency.id} register={register} entryId={agency.id} />}
+      {government.kind !== 'DEPARTMENT' && agency.areaCode === government.areaCode && (
+        <section className="member-form" aria-label={t('console.agencies.matters')}>
+          <h3>{t('console.agencies.matters')}</h3>
+          <p>{agency.matters.map((each) => t(matters.words[each])).join('、') || t('console.agencies.noMatter')}</p>
+          <Field label={t('console.agencies.alsoHere')} hint={t('console.agencies.alsoHint')}>
+            <Choice
+              value=""
+              none={t('console.agencies.choose')}
+              options={left}
+              nameOf={(matter) => t(matters.words[matter])}
+              onChoose={(matter) => {
+                if (matter === undefined) return
+                charging.run({ params: { agencyId: government.id, matter }, body: { answeredBy: agency.id } }).catch(() => {})
+              }}
+            />
+          </Field>
+          <Refusal problem={charging.problem} />
+        </section>
+      )}
+      {agency.id !== government.id && <Closing agency={agency} others={all.filter(({ id }) => id !== agency.id)} />}
+    </>
+  )
+}

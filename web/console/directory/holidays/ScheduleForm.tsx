@@ -1,0 +1,144 @@
+/** Enters or corrects one year. The calendar below the form shows the draft. */
+import { Alert, Button, Input } from 'antd'
+import { useState } from 'react'
+import { putHolidaySchedule } from '#contract/directory/holidays'
+import { type HolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from '#rules'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { refreshInstallation } from '../../../shared/installation.ts'
+import { useAction } from '../../../shared/query.ts'
+import { DayField } from '../../ui/field/DayField.tsx'
+import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { YearCalendar } from './YearCalendar.tsx'
+
+interface ScheduleFormProps {
+  organisationId: string
+  initial: HolidaySchedule
+  /** Of the entered schedule; 0 when there is none. */
+  version: number
+  onClose: () => void
+}
+
+/** In the draft an empty string is a value that has not been typed yet. */
+export function ScheduleForm({ organisationId, initial, version, onClose }: ScheduleFormProps) {
+  const t = useT()
+  const say = useSay()
+  const saving = useAction(putHolidaySchedule)
+  const [draft, setDraft] = useState(initial)
+  const [versionAtStart] = useState(version)
+  const [submitted, setSubmitted] = useState(false)
+  const { year, source, holidays, workdays } = draft
+  const change = (part: Partial<HolidaySchedule>) => setDraft((before) => ({ ...before, ...part }))
+  const isComplete = [source, ...holidays.flatMap(({ name, from, until }) => [name, from, until]), ...workdays].every(
+    (value) => value.trim() !== '',
+  )
+  const problems = isComplete ? holidayScheduleProblems(draft).map(({ sentence }) => say(sentence)) : [t('holidays.incomplete')]
+
+  async function save() {
+    setSubmitted(true)
+    if (problems.length > 0) return
+    await saving.run({ params: { organisationId, year: String(year) }, body: { source, holidays, workdays, version: versionAtStart } })
+    await refreshInstallation()
+    onClose()
+  }
+
+  return (
+    <>
+      <form
+        className="card stack"
+        aria-label={t('holidays.title', { year })}
+        onSubmit={(event) => {
+          event.preventDefault()
+          // The refusal is shown from `saving.problem`.
+          save().catch(() => {})
+        }}
+      >
+        <PasteNotice year={year} onRead={(read) => change({ ...read, source: read.source || source })} />
+        <Field label={t('holidays.source')} hint={t('holidays.sourceHint')} wide>
+          <Input value={source} maxLength={120} onChange={({ target }) => change({ source: target.value })} />
+        </Field>
+        <HolidayRows holidays={holidays} onChange={(next) => change({ holidays: next })} />
+        <WorkdayRows workdays={workdays} onChange={(next) => change({ workdays: next })} />
+        {(submitted || isComplete) &&
+          [...new Set(problems)].map((text) => (
+            <Alert key={text} type="error" showIcon style={{ background: 'var(--surface)' }} title={text} />
+          ))}
+        <Refusal problem={saving.problem} />
+        <div className="buttons">
+          <Button type="primary" htmlType="submit" loading={saving.busy}>
+            {t('holidays.save')}
+          </Button>
+          <Button onClick={onClose}>{t('holidays.cancel')}</Button>
+          <span className="quiet">{t('holidays.effect')}</span>
+        </div>
+      </form>
+      <YearCalendar schedule={{ ...draft, holidays: holidays.filter(({ from }) => from !== '') }} />
+    </>
+  )
+}
+
+function PasteNotice({ year, onRead }: { year: number; onRead: (schedule: HolidaySchedule) => void }) {
+  const t = useT()
+  const [isUnreadable, setUnreadable] = useState(false)
+  function read(text: string) {
+    const schedule = parseHolidayNotice(text, year)
+    setUnreadable(text.trim() !== '' && schedule.holidays.length === 0)
+    if (schedule.holidays.length > 0) onRead(schedule)
+  }
+  return (
+    <Field label={t('holidays.paste')} hint={t('holidays.pasteHint')} wrong={isUnreadable ? t('holidays.unreadable') : undefined} wide>
+      <Input.TextArea rows={3} maxLength={5000} onChange={({ target }) => read(target.value)} />
+    </Field>
+  )
+}
+
+type Holidays = HolidaySchedule['holidays']
+
+function HolidayRows({ holidays, onChange }: { holidays: Holidays; onChange: (holidays: Holidays) => void }) {
+  const t = useT()
+  return (
+    <>
+      <h2>{t('holidays.daysOff')}</h2>
+      {holidays.map((holiday, index) => {
+        const set = (part: Partial<typeof holiday>) => onChange(holidays.with(index, { ...holiday, ...part }))
+        const label = (key: string) => ({ 'aria-label': `${t(key)} ${index + 1}`, placeholder: t(key) })
+        return (
+          <div key={index} className="holiday-row">
+            <Input {...label('holidays.name')} value={holiday.name} maxLength={20} onChange={({ target }) => set({ name: target.value })} />
+            <DayField {...label('holidays.from')} value={holiday.from || null} onDay={(day) => set({ from: day ?? '' })} />
+            <DayField {...label('holidays.until')} value={holiday.until || null} onDay={(day) => set({ until: day ?? '' })} />
+            <Button type="link" onClick={() => onChange(holidays.filter((_, other) => other !== index))}>
+              {t('holidays.remove')}
+            </Button>
+          </div>
+        )
+      })}
+      <div>
+        <Button onClick={() => onChange([...holidays, { name: '', from: '', until: '' }])}>{t('holidays.addHoliday')}</Button>
+      </div>
+    </>
+  )
+}
+
+function WorkdayRows({ workdays, onChange }: { workdays: string[]; onChange: (workdays: string[]) => void }) {
+  const t = useT()
+  return (
+    <>
+      <h2>{t('holidays.workdays')}</h2>
+      {workdays.map((workday, index) => (
+        <div key={index} className="holiday-row">
+          <DayField
+            aria-label={`${t('holidays.workdays')} ${index + 1}`}
+            value={workday || null}
+            onDay={(day) => onChange(workdays.with(index, day ?? ''))}
+          />
+          <Button type="link" onClick={() => onChange(workdays.filter((_, other) => other !== index))}>
+            {t('holidays.remove')}
+          </Button>
+        </div>
+      ))}
+      <div>
+        <Button onClick={() => onChange([...workdays, ''])}>{t('holidays.addWorkday')}</Button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,33 @@
+/** A spot or an outline at a desk: on the map of the area of whoever keeps it; an outline also from a file. */
+import { getAgency } from '#contract/directory/agencies'
+import { getOrganisation } from '#contract/directory/organisations'
+import { boundariesIn } from '#procedures'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { GroundField, type GroundProps } from '../../../shared/directory/maps/GroundField.tsx'
+import { useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { FileText } from './FileText.tsx'
+import './map.css'
+
+/** @param organisationId empty for that of the post */
+export function GroundControl({ organisationId, ...field }: GroundProps & { organisationId: string }) {
+  const t = useT()
+  const say = useSay()
+  const { post } = useSession()
+  const id = organisationId || (post?.organisationId ?? '')
+  const isParty = useMay()('read:organisation')
+  const organisation = useOperation(getOrganisation, { params: { organisationId: id } }, { enabled: isParty }).data
+  const agency = useOperation(getAgency, { params: { agencyId: id } }, { enabled: !isParty }).data
+  function load(text: string) {
+    const boundaries = boundariesIn(text)
+    if ('zh' in boundaries) return say(boundaries)
+    const rings = boundaries.flatMap((boundary) => boundary.rings)
+    return rings.length > 1 ? t('console.map.several') : field.onChange(rings[0])
+  }
+  return (
+    <GroundField {...field} area={(organisation ?? agency)?.areaCode ?? undefined}>
+      {field.type === 'outline' && <FileText onText={load} />}
+    </GroundField>
+  )
+}

@@ -1,0 +1,100 @@
+/** 党小组 of a branch, beside the list of its members: set up, changed and ended here. */
+import { Button } from 'antd'
+import { type FormEvent, useState } from 'react'
+import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from '../../../shared/directory/members/groups.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { Ask } from '../../ui/field/Ask.tsx'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { Asked } from '../../ui/field/Form.tsx'
+import { SomeOf } from '../../ui/field/SomeOf.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+
+export function GroupsPane({ branchId }: { branchId: string }) {
+  const t = useT()
+  const asked = useGroups(branchId)
+  /** Which one is written about; null: a new one. */
+  const [open, setOpen] = useState<Group | null>()
+  const close = () => setOpen(undefined)
+  return (
+    <Answer asked={asked}>
+      {(branch) =>
+        open === undefined ? (
+          <>
+            {branch.items.length === 0 && <p className="quiet">{t('shared.groups.empty')}</p>}
+            {branch.items.map((group) => (
+              <Shown key={group.id} branch={branch} group={group} onChange={() => setOpen(group)} />
+            ))}
+            <Button type="primary" onClick={() => setOpen(null)}>
+              {t('shared.groups.add')}
+            </Button>
+          </>
+        ) : (
+          <Form branchId={branchId} branch={branch} group={open ?? undefined} onClose={close} />
+        )
+      }
+    </Answer>
+  )
+}
+
+function Shown({ branch, group, onChange }: { branch: Branch; group: Group; onChange: () => void }) {
+  const t = useT()
+  const { led, members } = useGroupWords(branch, group)
+  return (
+    <section aria-label={group.name}>
+      <h3>{group.name}</h3>
+      {led !== undefined && <p>{led}</p>}
+      <p className="quiet">{members}</p>
+      <button type="button" className="link" aria-label={`${t('shared.groups.change')} ${group.name}`} onClick={onChange}>
+        {t('shared.groups.change')}
+      </button>
+    </section>
+  )
+}
+
+interface FormProps {
+  branchId: string
+  branch: Branch
+  group: Group | undefined
+  onClose: () => void
+}
+
+function Form({ branchId, branch, group, onClose }: FormProps) {
+  const t = useT()
+  const form = useGroupForm(branchId, branch, group, onClose)
+  const { value, change, wrong, busy, problem } = form
+  const [ending, setEnding] = useState(false)
+
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    form.save()
+  }
+
+  return (
+    <form className="member-form" onSubmit={submit} noValidate>
+      <Asked value={value} change={change} wrong={wrong} asks={form.about} />
+      <SomeOf label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
+      <Asked value={value} change={change} wrong={wrong} asks={form.led} />
+      <Refusal problem={problem} except={['body.name', 'body.leaderId']} />
+      {ending ? (
+        <Ask
+          label={t('shared.groups.end')}
+          act={t('shared.groups.end')}
+          keep={t('console.cancel')}
+          busy={busy}
+          onAct={form.end}
+          onKeep={() => setEnding(false)}
+        >
+          <p>{t('shared.groups.ending', { name: group?.name })}</p>
+        </Ask>
+      ) : (
+        <div className="buttons">
+          <Button htmlType="submit" type="primary" loading={busy}>
+            {t('shared.groups.save')}
+          </Button>
+          <Button onClick={onClose}>{t('console.cancel')}</Button>
+          {group !== undefined && <Button onClick={() => setEnding(true)}>{t('shared.groups.end')}</Button>}
+        </div>
+      )}
+    </form>
+  )
+}

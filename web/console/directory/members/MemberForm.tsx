@@ -1,0 +1,52 @@
+/** The 16 national items of a member, asked once. A newer version is shown before it is replaced. */
+import { Button } from 'antd'
+import { getMember, putMember } from '#contract/directory/members'
+import { call } from '../../../shared/client.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useUndo } from '../../ui/undo.tsx'
+import { filled, type Input } from './input.ts'
+import type { Member } from './member.ts'
+import { useMemberQuestions } from './questions.ts'
+
+interface MemberFormProps {
+  branchId: string
+  memberId: string
+  saved: Input
+  /** What is on record; null for somebody new. */
+  latest: Member | null
+  onDone: () => void
+}
+
+export function MemberForm({ branchId, memberId, saved, latest, onDone }: MemberFormProps) {
+  const t = useT()
+  const say = useUndo()
+  const draft = useDraft<Input>(`member.${memberId}`, saved, ['identityNumber', 'phone'])
+  const saving = useAction(putMember)
+  const params = { organisationId: branchId, memberId }
+
+  return (
+    <Form
+      draft={draft}
+      asks={useMemberQuestions(branchId, draft, latest)}
+      action={saving}
+      onSend={(input) => saving.run({ params, body: { ...input, identityNumber: input.identityNumber.toUpperCase() } })}
+      readAgain={async () => {
+        // Numbers are masked on record and stay as they were typed.
+        const { identityNumber, phone } = draft.value
+        return filled(await call(getMember, { params }), { identityNumber, phone })
+      }}
+      onDone={(_saved, { name }) => {
+        say(t('console.member.saved', { name }))
+        onDone()
+      }}
+      act={t(latest === null ? 'console.members.register' : 'console.save')}
+      onLeave={onDone}
+      renderMore={(send) =>
+        saving.problem?.code === 'PHONE_SHARED' && <Button onClick={() => send({ sharesPhone: true })}>{t('console.member.shared')}</Button>
+      }
+    />
+  )
+}

@@ -1,0 +1,74 @@
+import { genders, type MemberDate, signIns } from '#contract/directory/members'
+import { showMonthOnly } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { stageTones } from './columns.tsx'
+import { History } from './History.tsx'
+import type { Numbers } from './input.ts'
+import type { Member } from './member.ts'
+import { Reveal } from './Reveal.tsx'
+import { Transfer } from './Transfer.tsx'
+import { useCodeWords } from './translations.ts'
+
+/** All that is on record of a member. The numbers stay masked until somebody says what for. */
+export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numbers: Numbers) => void }) {
+  const t = useT()
+  const may = useMay()
+  // How somebody is reached does not cross.
+  const isWhole = useSession().me.zone !== 'intranet'
+  const words = useCodeWords()
+  const language = useLanguage()
+  const date = (field: MemberDate) => showMonthOnly(member, field, language) ?? member[field]
+  return (
+    <div className="stack">
+      <p className="member-name">
+        <b>{member.name}</b>
+        {member.seats.map((seat) => (
+          <span className="tag" key={seat}>
+            {seat}
+          </span>
+        ))}
+      </p>
+      <p className="quiet">{member.organisationName}</p>
+      <section className="inset" aria-label={t('console.member.axes')}>
+        <Mark tone={stageTones[member.stage]}>{t(`console.stageSentence.${member.stage}`)}</Mark>
+        <Mark tone={member.membership === 'NORMAL' ? 'ok' : 'wait'}>{t(`console.membershipSentence.${member.membership}`)}</Mark>
+        {member.stage !== 'FORMER' && (
+          <>
+            <Mark tone={member.contact === 'IN_CONTACT' ? 'ok' : 'late'}>
+              {t(`console.contactSentence.${member.contact}`, { since: date('lostContactSince') ?? '—' })}
+            </Mark>
+            <Mark tone={member.mobility === 'RESIDENT' ? 'ok' : 'accent'}>
+              {t(`console.mobilitySentence.${member.mobility}`, { destination: member.flowDestination || '—' })}
+            </Mark>
+          </>
+        )}
+        <p>{t(member.counts ? 'console.member.countsSentence' : 'console.member.countsNotSentence')}</p>
+      </section>
+      <History key={member.id} member={member} />
+      <Facts
+        facts={[
+          [t('console.member.gender'), t(genders.words[member.gender])],
+          [t('console.member.ethnicity'), words.ethnicity(member.ethnicity)],
+          [t('console.member.bornOn'), date('bornOn')],
+          [t('console.member.education'), words.education(member.education)],
+          [t('console.member.joinedOn'), date('joinedOn')],
+          [t('console.member.fullMemberOn'), date('fullMemberOn')],
+          [t('console.member.branchSince'), date('branchSince')],
+          isWhole && [t('console.member.work'), member.work],
+          [t('console.member.identity'), member.identityMasked],
+          isWhole && [t('console.member.phone'), member.phoneMasked],
+          isWhole && member.signIn !== null && [t('console.member.signIn'), t(signIns.words[member.signIn])],
+          isWhole && [t('console.member.landline'), member.landline],
+          isWhole && [t('console.member.address'), member.address],
+          member.rightsSuspendedUntil !== null && [t('console.member.rightsSuspendedUntil'), member.rightsSuspendedUntil],
+        ]}
+      />
+      {may('change:organisation') && member.branchSince !== null && <Transfer member={member} />}
+      {may('reveal:member') && <Reveal member={member} onEdit={may('write:member') ? onEdit : undefined} />}
+    </div>
+  )
+}

@@ -1,0 +1,96 @@
+import { Button } from 'antd'
+import { listMembers, mobilities, stages } from '#contract/directory/members'
+import { isBranch, type Organisation } from '../organisations/organisation/organisation.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { usePages } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { useMay } from '../../ui/permissions.ts'
+import { ImportButton } from '../../administration/imports/ImportButton.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useMemberColumns } from './columns.tsx'
+import { ExactFind } from './ExactFind.tsx'
+import { GroupsPane } from './GroupsPane.tsx'
+import { MemberPane } from './MemberPane.tsx'
+
+/** 党员: the members of a branch or of everything below, and the record of one beside the list. */
+export function MembersPage({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const may = useMay()
+  if (!may('read:member')) return <Empty text={t('console.members.notForPost')} />
+  return <Members organisation={organisation} />
+}
+
+function Members({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const may = useMay()
+  const { me } = useSession()
+  const columns = useMemberColumns(organisation)
+  const filters = useFilters({
+    q: { type: 'text', label: t('console.members.search') },
+    stage: {
+      type: 'one of',
+      label: t('console.members.stage'),
+      none: t('console.members.anyStage'),
+      options: stages,
+    },
+    mobility: {
+      type: 'one of',
+      label: t('console.members.mobility'),
+      none: t('console.members.anyMobility'),
+      options: mobilities,
+    },
+    sort: {
+      type: 'one of',
+      label: t('console.members.sort'),
+      usual: 'name',
+      options: ['name', 'joinedOn'],
+      nameOf: (each) => t(`console.members.sortBy.${each}`),
+    },
+  })
+  const asked = usePages(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, limit: 100 } })
+  const first = asked.data?.pages[0]
+  const writes = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
+  return (
+    <ListPage
+      label={t('console.page.members')}
+      filters={filters}
+      asked={asked}
+      empty={t(filters.narrowed ? 'console.members.noneFound' : 'console.members.empty')}
+      columns={columns}
+      idOf={(row) => `${row.organisationId}~${row.id}`}
+      totals={first && t(first.more ? 'console.members.many' : 'console.members.counts', { ...first })}
+      renderActs={(open) => (
+        <>
+          {me.zone !== 'intranet' && <ExactFind onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
+          {organisation.dissolvedOn === null && <ImportButton kind="roster" organisationId={organisation.id} />}
+          {writes && <Button onClick={() => open('groups', '1')}>{t('shared.groups.title')}</Button>}
+        </>
+      )}
+      adds={writes && { words: t('console.members.register'), newId: () => newIdFor(`member.${organisation.id}`) }}
+      beside={{
+        member(id) {
+          const [branchId = '', memberId = ''] = id.split('~')
+          return {
+            title: t('console.members.record'),
+            body: <MemberPane branchId={branchId} memberId={memberId} newId="" onDone={() => {}} />,
+          }
+        },
+        new: (newId, open) => ({
+          title: t('console.members.registerTitle', { name: organisation.shortName }),
+          body: (
+            <MemberPane
+              branchId={organisation.id}
+              memberId={null}
+              newId={newId}
+              onDone={(id) => open('member', `${organisation.id}~${id}`)}
+            />
+          ),
+        }),
+        groups: () => isBranch(organisation) && { title: t('shared.groups.title'), body: <GroupsPane branchId={organisation.id} /> },
+      }}
+    />
+  )
+}

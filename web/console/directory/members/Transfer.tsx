@@ -1,0 +1,62 @@
+/** 转接组织关系: a member goes to another branch. What ends with it is said before. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { transferMember } from '#contract/directory/members'
+import { seatRoles } from '#contract/directory/organisations'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { useAddress } from '../../ui/address.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../ui/field/draft.ts'
+import type { Member } from './member.ts'
+
+export function Transfer({ member }: { member: Member }) {
+  const t = useT()
+  const say = useUndo()
+  const address = useAddress()
+  const transferring = useAction(transferMember)
+  const [open, setOpen] = useState(false)
+  const { id, name, organisationId, organisationName, seats } = member
+  const draft = useDraft(`transfer.${id}`, { branchId: null as string | null, since: useToday() })
+  const { branchId, since } = draft.value
+
+  if (!open) return <Button onClick={() => setOpen(true)}>{t('console.transfer.title')}</Button>
+  return (
+    <Form
+      label={t('console.transfer.title')}
+      draft={draft}
+      asks={{
+        branchId: {
+          type: 'own',
+          label: t('console.transfer.to'),
+          field: <OrganisationField value={branchId} onOrganisation={(to) => draft.change({ branchId: to })} except={organisationId} />,
+        },
+        since: { type: 'day', label: t('console.transfer.since') },
+      }}
+      ready={branchId !== null && since !== null}
+      action={transferring}
+      onSend={(typed) =>
+        transferring.run({ params: { organisationId, memberId: id }, body: { branchId: typed.branchId ?? '', since: typed.since ?? '' } })
+      }
+      onDone={(moved) => {
+        say(t('console.transfer.done', { name, branch: moved.organisationName }))
+        // The record is opened where it is now.
+        address.set({ member: `${moved.organisationId}~${id}` })
+      }}
+      act={t('console.transfer.do')}
+      onLeave={() => setOpen(false)}
+    >
+      <p>{t('console.transfer.follows', { from: organisationName })}</p>
+      {seats.length > 0 && (
+        <p>
+          <b>
+            {t(seats.includes(seatRoles[0]) ? 'console.transfer.secretary' : 'console.transfer.seats', { name, from: organisationName })}
+          </b>
+        </p>
+      )}
+    </Form>
+  )
+}

@@ -1,0 +1,88 @@
+import type { z } from 'zod'
+import { contacts, genders, type MemberRow, memberships, mobilities, stages } from '#contract/directory/members'
+import { showMonthOnly } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+
+export type Row = z.output<typeof MemberRow>
+
+export const stageTones: Record<Row['stage'], Tone> = {
+  APPLICANT: 'calm',
+  ACTIVIST: 'calm',
+  DEVELOPMENT_TARGET: 'calm',
+  PROBATIONARY: 'wait',
+  FULL: 'ok',
+  FORMER: 'calm',
+}
+
+/** Columns of the list; the branch is named only when more than one is shown. */
+export function useMemberColumns({ children }: { children: number }): Column<Row>[] {
+  const t = useT()
+  const language = useLanguage()
+  const { me } = useSession()
+  const columns: (Column<Row> | false)[] = [
+    {
+      key: 'name',
+      title: t('console.member.name'),
+      cell: (row) => (
+        <>
+          <b>{row.name}</b>
+          {row.seats.map((seat) => (
+            <span className="tag" key={seat}>
+              {seat}
+            </span>
+          ))}
+        </>
+      ),
+    },
+    {
+      key: 'stage',
+      title: t('console.member.stage'),
+      cell: (row) => <Mark tone={stageTones[row.stage]}>{t(stages.words[row.stage])}</Mark>,
+    },
+    { key: 'counts', title: t('console.member.counts'), cell: (row) => t(row.counts ? 'console.yes' : 'console.no') },
+    { key: 'gender', title: t('console.member.gender'), cell: (row) => t(genders.words[row.gender]), spare: true },
+    {
+      key: 'mobility',
+      title: t('console.member.mobility'),
+      cell: (row) =>
+        row.stage === 'FORMER' ? (
+          '—'
+        ) : row.mobility === 'RESIDENT' ? (
+          t(mobilities.words.RESIDENT)
+        ) : (
+          <Mark tone="accent">{t(mobilities.words[row.mobility])}</Mark>
+        ),
+    },
+    {
+      key: 'contact',
+      title: t('console.member.contact'),
+      cell: (row) =>
+        row.stage === 'FORMER' ? (
+          '—'
+        ) : row.contact === 'IN_CONTACT' ? (
+          t(contacts.words.IN_CONTACT)
+        ) : (
+          <Mark tone="late">{t(contacts.words.LOST_CONTACT)}</Mark>
+        ),
+      spare: true,
+    },
+    {
+      key: 'membership',
+      title: t('console.member.membership'),
+      cell: (row) =>
+        row.membership === 'NORMAL' ? t(memberships.words.NORMAL) : <Mark tone="wait">{t(memberships.words[row.membership])}</Mark>,
+      spare: true,
+    },
+    {
+      key: 'joinedOn',
+      title: t('console.member.joinedOn'),
+      cell: (row) => showMonthOnly(row, 'joinedOn', language) ?? row.joinedOn ?? '—',
+    },
+    me.zone !== 'intranet' && { key: 'phone', title: t('console.member.phone'), cell: (row) => row.phoneMasked || '—', spare: true },
+    children > 0 && { key: 'branch', title: t('console.member.branch'), cell: (row) => row.organisationName, spare: true },
+  ]
+  return columns.filter((column) => column !== false)
+}

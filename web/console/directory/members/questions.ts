@@ -1,0 +1,90 @@
+import { contacts, genders, type MemberDate, memberships, mobilities, stages, standingItems } from '#contract/directory/members'
+import { listChildOrganisations } from '#contract/directory/organisations'
+import { showMonthOnly } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import type { Named, Question, Questions } from '../../../shared/questions.ts'
+import { useOperation } from '../../../shared/query.ts'
+import type { Draft } from '../../ui/field/draft.ts'
+import { educations, ethnicities, withOwn } from './codes.ts'
+import { bornOnOf, type Input } from './input.ts'
+import type { Member } from './member.ts'
+import { useCodeWords } from './translations.ts'
+
+/** What is asked of a member: who it is, and where the person stands, on four axes that say nothing about each other. */
+export function useMemberQuestions(
+  branchId: string,
+  { value: input }: Draft<Input>,
+  onRecord: Member | null,
+): { title: string; asks: Questions<Input> }[] {
+  const t = useT()
+  const words = useCodeWords()
+  const below = useOperation(listChildOrganisations, { params: { organisationId: branchId }, query: {} }).data?.items ?? []
+  const groups = below.filter(({ kind }) => kind === 'GROUP')
+  const isCorrection = onRecord !== null && standingItems.some((item) => input[item] !== onRecord[item])
+  const text = (name: keyof Input, longest: number, wide = false): Question<Input> => ({
+    type: 'text',
+    label: t(`console.member.${name}`),
+    longest,
+    wide,
+  })
+  const language = useLanguage()
+  function day(name: MemberDate): Question<Input> {
+    const month = onRecord !== null && input[name] === onRecord[name] ? showMonthOnly(onRecord, name, language) : undefined
+    return { type: 'day', label: t(`console.member.${name}`), ...(month !== undefined && { hint: t('memberDates.monthOnly', { month }) }) }
+  }
+  const choice = (name: keyof Input, named: Named): Question<Input> => ({ type: 'one of', label: t(`console.member.${name}`), ...named })
+  return [
+    {
+      title: t('console.member.person'),
+      asks: {
+        name: text('name', 60),
+        gender: choice('gender', { options: genders }),
+        identityNumber: {
+          type: 'digits',
+          label: t('console.member.identity'),
+          hint: t('console.member.identityHint'),
+          longest: 18,
+          wide: true,
+          // What was declared is never overwritten by what the number says.
+          also: (number) => (input.bornOn === '' ? { bornOn: bornOnOf(number ?? '') ?? '' } : {}),
+        },
+        bornOn: { ...day('bornOn'), also: (bornOn) => ({ bornOn: bornOn ?? '' }) },
+        ethnicity: choice('ethnicity', { options: withOwn(ethnicities, input.ethnicity), nameOf: words.ethnicity }),
+        education: choice('education', { options: withOwn(educations, input.education), nameOf: words.education }),
+        work: text('work', 80),
+        phone: { type: 'digits', label: t('console.member.phone'), longest: 11, also: (phone) => ({ phone: phone || null }) },
+        landline: text('landline', 20),
+        address: text('address', 120, true),
+      },
+    },
+    {
+      title: t('console.member.standing'),
+      asks: {
+        stage: choice('stage', { options: stages }),
+        membership: choice('membership', { options: memberships }),
+        joinedOn: day('joinedOn'),
+        fullMemberOn: day('fullMemberOn'),
+        branchSince: { ...day('branchSince'), hint: t('console.member.branchSinceHint') },
+        contact: {
+          ...choice('contact', { options: contacts }),
+          also: (contact) => (contact === 'IN_CONTACT' ? { lostContactSince: null } : {}),
+        },
+        lostContactSince: input.contact === 'LOST_CONTACT' && day('lostContactSince'),
+        mobility: {
+          ...choice('mobility', { options: mobilities }),
+          also: (mobility) => (mobility === 'RESIDENT' ? { flowDestination: '' } : {}),
+        },
+        flowDestination: input.mobility !== 'RESIDENT' && text('flowDestination', 80),
+        reason: isCorrection && { ...text('reason', 200, true), hint: t('console.member.reasonHint') },
+        groupId: groups.length > 0 && {
+          type: 'one of',
+          label: t('console.member.groupId'),
+          none: t('console.member.noGroup'),
+          options: groups.map(({ id }) => id),
+          nameOf: (id) => groups.find((group) => group.id === id)?.shortName ?? id,
+          also: (groupId) => ({ groupId: groupId || null }),
+        },
+      },
+    },
+  ]
+}

@@ -1,0 +1,15 @@
+import { educations, ethnicities } from '#contract/codes'
+import { addWords, useT } from '../../../shared/i18n.ts'
+import en from '../../../shared/directory/members/i18n/memberDates.en.json'
+import zh from '../../../shared/directory/members/i18n/memberDates.zh.json'
+
+addWords({ memberDates: zh }, { memberDates: en })
+
+/** The words for the codes; an unknown code is shown as it is. */
+export function useCodeWords() {
+  const t = useT()
+  return {
+    ethnicity: (code: string) => t(ethnicities.words[code] ?? { zh: code, en: code }),
+    education: (code: string) => t(educations.words[code] ?? { zh: code, en: code }),
+  }
+}

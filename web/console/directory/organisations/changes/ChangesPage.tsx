@@ -1,0 +1,86 @@
+import { Link, useLocation } from 'wouter'
+import { agreementStates, listAgreements } from '#contract/portal/agreements'
+import { changeKinds, listChanges, putChange } from '#contract/directory/organisations'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useOperation, usePages } from '../../../../shared/query.ts'
+import { pathTo } from '../../../ui/address.ts'
+import { useMay } from '../../../ui/permissions.ts'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../../ui/list/Rows.tsx'
+import type { Organisation } from '../organisation/organisation.ts'
+import { ChangeForm } from './ChangeForm.tsx'
+import { type ChangeRow, ChangeRecord } from './ChangeRecord.tsx'
+import { ListPage } from '../../../ui/list/ListPage.tsx'
+
+/** 调整文件: documents by which this organisation was founded, renamed, moved, merged, split, excepted or dissolved. */
+export function ChangesPage({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const may = useMay()
+  const [, go] = useLocation()
+  const asked = usePages(listChanges, { params: { organisationId: organisation.id }, query: { limit: 100 } })
+  const columns = useChangeColumns()
+  return (
+    <ListPage
+      label={t('console.page.changes')}
+      note={t('console.changes.note')}
+      asked={asked}
+      empty={t(may('change:organisation') ? 'console.changes.empty' : 'console.changes.emptyReader')}
+      columns={columns}
+      idOf={(row) => row.id}
+      adds={may('change:organisation') && organisation.dissolvedOn === null && { words: t('console.changes.new') }}
+      beside={{
+        change(id) {
+          const record = asked.data?.items.find((row) => row.id === id)
+          return record && { title: record.documentNo, body: <ChangeRecord record={record} /> }
+        },
+        new: (kind, open) => ({
+          title: t('console.changes.new'),
+          wide: true,
+          body: (
+            <ChangeForm
+              organisation={organisation}
+              kind={changeKinds.find((each) => each === kind)}
+              // A document is shown where it belongs: with the organisation that it is about.
+              onDone={(id, subjectId) =>
+                subjectId === organisation.id ? open('change', id) : go(`${pathTo(subjectId, 'changes')}?change=${id}`)
+              }
+              onClose={() => open()}
+            />
+          ),
+        }),
+      }}
+    >
+      <Waiting organisationId={organisation.id} />
+    </ListPage>
+  )
+}
+
+/** Documents that another person has not agreed to yet, for whoever handed them in and whoever decides. */
+function Waiting({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const say = useSay()
+  const { mine = [], others = [] } = useOperation(listAgreements, {}).data ?? {}
+  const waiting = [...mine, ...others].filter(
+    (one) => one.state === 'ASKED' && one.operation === putChange.id && one.organisationId === organisationId,
+  )
+  return waiting.map(({ id, about }) => (
+    <p key={id} className="note">
+      <Mark tone="wait">{t(agreementStates.words.ASKED)}</Mark> {say(about)} <Link href="/me/agreements">{t('shared.agreements.see')}</Link>
+    </p>
+  ))
+}
+
+function useChangeColumns(): Column<ChangeRow>[] {
+  const t = useT()
+  const language = useLanguage()
+  return [
+    { key: 'no', title: t('console.change.documentNo'), cell: (row) => <b>{row.documentNo}</b> },
+    { key: 'kind', title: t('console.change.kind'), cell: (row) => t(changeKinds.words[row.change.kind]) },
+    { key: 'organisation', title: t('console.change.organisation'), cell: (row) => row.organisationName },
+    { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => row.decidedOn, spare: true },
+    { key: 'effective', title: t('console.change.effectiveOn'), cell: (row) => row.effectiveOn },
+    { key: 'by', title: t('console.change.byName'), cell: (row) => row.byName, spare: true },
+    { key: 'at', title: t('console.change.at'), cell: (row) => showMoment(row.at, language), spare: true },
+  ]
+}

@@ -1,0 +1,151 @@
+import { getRule } from '#contract/directory/provisions'
+import { useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { Choice } from '../../../ui/field/Choice.tsx'
+import { Field } from '../../../ui/field/Field.tsx'
+import { OrganisationField } from '../../../ui/field/OrganisationField.tsx'
+import { PersonField } from '../../../ui/field/PersonField.tsx'
+import type { Organisation } from '../organisation/organisation.ts'
+import { Asked } from '../../../ui/field/Form.tsx'
+import { endsOneBelow, type KindFieldsProps } from './document.ts'
+import { NameFields, NewFields } from './NewFields.tsx'
+import { TermFields } from './TermFields.tsx'
+
+/** The fields that the chosen kind of document asks for. */
+export function KindFields(props: KindFieldsProps) {
+  const t = useT()
+  const { organisation, typed, change, wrong } = props
+  switch (typed.kind) {
+    case 'CREATE':
+      return (
+        <fieldset>
+          <legend>{t('console.change.newOrganisation')}</legend>
+          <NameFields {...props} />
+          <NewFields {...props} />
+        </fieldset>
+      )
+    case 'RENAME':
+      return (
+        <fieldset>
+          <legend>{t('console.change.newName')}</legend>
+          <NameFields {...props} />
+        </fieldset>
+      )
+    case 'MOVE':
+    case 'MERGE':
+      return (
+        <fieldset>
+          <Ending {...props} />
+          <Field
+            label={t(typed.kind === 'MOVE' ? 'console.change.newParent' : 'console.change.into')}
+            wrong={wrong('change.newParentId') ?? wrong('change.into')}
+            wide
+          >
+            <OrganisationField value={typed.otherId} onOrganisation={(otherId) => change({ otherId })} />
+          </Field>
+        </fieldset>
+      )
+    case 'SPLIT':
+      return (
+        <fieldset>
+          <legend>{t('console.change.newOrganisation')}</legend>
+          <NameFields {...props} />
+          <Leaving {...props} />
+        </fieldset>
+      )
+    case 'EXCEPTION':
+      return (
+        <fieldset>
+          <Asked
+            value={typed}
+            change={change}
+            wrong={(name) => wrong(`change.${name}`)}
+            asks={{
+              ruleId: {
+                type: 'own',
+                label: t('console.change.rule'),
+                hint: organisation.findings.length === 0 ? t('console.change.noRule') : undefined,
+                field: <RuleChoice organisation={organisation} ruleId={typed.ruleId} onRule={(ruleId) => change({ ruleId })} />,
+                wide: true,
+              },
+              reason: { type: 'text', label: t('console.change.reason'), longest: 200, wide: true },
+              until: { type: 'day', label: t('console.change.until'), hint: t('console.change.untilHint') },
+            }}
+          />
+        </fieldset>
+      )
+    case 'TERM':
+      return <TermFields {...props} />
+    case 'DISSOLVE':
+      return (
+        <fieldset>
+          <Ending {...props} />
+        </fieldset>
+      )
+  }
+}
+
+/** Which of those below ends; asked where others stand below. */
+function Ending({ organisation, typed, change }: KindFieldsProps) {
+  const t = useT()
+  if (!endsOneBelow(typed, organisation)) return null
+  return (
+    <Field label={t(typed.kind === 'MERGE' ? 'console.change.merged' : 'console.change.dissolved')} wide>
+      <OrganisationField value={typed.endingId} except={organisation.id} onOrganisation={(endingId) => change({ endingId })} />
+    </Field>
+  )
+}
+
+/** Members who leave for the new organisation, one after the other. */
+function Leaving({ organisation, typed, change, wrong }: KindFieldsProps) {
+  const t = useT()
+  return (
+    <>
+      <Field label={t('console.change.leaving', { count: typed.people.length })} wrong={wrong('change.memberIds')} wide>
+        <PersonField
+          organisationId={organisation.id}
+          value={null}
+          onPerson={(person) => person && !typed.people.some(({ id }) => id === person.id) && change({ people: [...typed.people, person] })}
+        />
+      </Field>
+      <ul className="chips" aria-label={t('console.change.leaving', { count: typed.people.length })}>
+        {typed.people.map((person) => (
+          <li key={person.id}>
+            {person.name}
+            <button
+              type="button"
+              aria-label={t('console.removeNamed', { name: person.name })}
+              onClick={() => change({ people: typed.people.filter(({ id }) => id !== person.id) })}
+            >
+              ×
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+interface RuleChoiceProps {
+  organisation: Organisation
+  ruleId: string
+  onRule: (ruleId: string) => void
+  id?: string
+}
+
+/** Only what the organisation does not meet can be excepted. */
+function RuleChoice({ organisation, ruleId, onRule, ...rest }: RuleChoiceProps) {
+  const t = useT()
+  const rule = useOperation(getRule, { params: { ruleId } }, { enabled: ruleId !== '' }).data
+  const ids = organisation.findings.map((finding) => finding.ruleId)
+  return (
+    <Choice
+      {...rest}
+      value={ruleId}
+      none={t('console.change.chooseRule')}
+      options={ids}
+      nameOf={(id) => (id === rule?.id ? `${rule.name}（${rule.citation}）` : id)}
+      onChoose={(id) => onRule(id ?? '')}
+    />
+  )
+}

@@ -1,0 +1,48 @@
+import { Button } from 'antd'
+import { useState } from 'react'
+import { useT } from '../../../../shared/i18n.ts'
+import { useFirst } from '../../../ui/field/first.ts'
+import type { Organisation } from '../organisation/organisation.ts'
+
+interface TakeEffectProps {
+  organisation: Organisation
+  ready: boolean
+  noNumber: boolean
+  /** It takes effect once another person has agreed. */
+  takesTwo: boolean
+  members: number
+  organisations: number
+  busy: boolean
+  onPut: () => void
+}
+
+/** Asks once more, because a document that took effect can only be corrected by another document. */
+export function TakeEffect({ organisation, ready, noNumber, takesTwo, members, organisations, busy, onPut }: TakeEffectProps) {
+  const t = useT()
+  const [asking, setAsking] = useState(false)
+  const first = useFirst<HTMLButtonElement & HTMLAnchorElement>(asking)
+  if (!asking || !ready) {
+    return (
+      <>
+        {noNumber && <p className="quiet">{t('console.change.numberMissing')}</p>}
+        <Button type="primary" disabled={!ready} onClick={() => setAsking(true)}>
+          {t('console.change.takeEffect')}
+        </Button>
+      </>
+    )
+  }
+  return (
+    <div className="ask card late-edge" role="group" aria-label={t('console.change.takeEffect')}>
+      <p>
+        {takesTwo && `${t('console.change.takesTwo')} `}
+        {t('console.change.consequence', { name: organisation.shortName, organisations, members })}
+      </p>
+      <div className="buttons">
+        <Button type="primary" danger ref={first} loading={busy} onClick={onPut}>
+          {t(takesTwo ? 'console.change.handIn' : 'console.change.confirm')}
+        </Button>
+        <Button onClick={() => setAsking(false)}>{t('console.change.lookAgain')}</Button>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,88 @@
+import { Button, Space } from 'antd'
+import { useState } from 'react'
+import { getArea } from '#contract/directory/areas'
+import { organisationKinds, sectors, unitSituations } from '#contract/directory/organisations'
+import { showDay } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { useMay } from '../../../ui/permissions.ts'
+import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
+import { Facts } from '../../../ui/list/Facts.tsx'
+import { BasicsForm } from './BasicsForm.tsx'
+import { foundingText, isBranch, type Organisation } from './organisation.ts'
+import { Particulars } from './Particulars.tsx'
+import './translations.ts'
+
+interface BasicsProps {
+  organisation: Organisation
+  /** Shown as it is, not as it was: it may be put right. */
+  isToday: boolean
+}
+
+export function Basics({ organisation, isToday }: BasicsProps) {
+  const t = useT()
+  const language = useLanguage()
+  const may = useMay()
+  const isOutside = useSession().me.zone !== 'intranet'
+  const [correctingId, setCorrectingId] = useState<string | null>(null)
+  const area = useOperation(getArea, { params: { code: organisation.areaCode } }, { enabled: isOutside }).data
+  const areaName = area && [...area.trail.slice(-2).map(({ name }) => name), area.shortName].join(' › ')
+  const founded = organisation.establishedPrecision === 'DAY' ? showDay(organisation.establishedOn, language) : foundingText(organisation)
+  const mayCorrect =
+    isOutside && isToday && organisation.dissolvedOn === null && organisation.kind !== 'GROUP' && may('change:organisation')
+  return (
+    <section aria-labelledby="basics">
+      <h2 id="basics">{t('console.organisation.basics')}</h2>
+      <Facts
+        facts={[
+          [t('console.organisation.nameFull'), organisation.nameFull],
+          [t('console.organisation.kind'), t(organisationKinds.words[organisation.kind])],
+          organisation.orgCode !== null && [t('console.organisation.code'), organisation.orgCode],
+          [t('console.organisation.superior'), organisation.trail.filter(({ id }) => id !== organisation.id).at(-1)?.name],
+          [
+            t('console.organisation.belowLabel'),
+            t('console.organisation.below', { children: organisation.children, below: organisation.below }),
+          ],
+          [t('console.organisation.sector'), t(sectors.words[organisation.sector])],
+          [t('console.organisation.situation'), t(unitSituations.words[organisation.unitSituation])],
+          areaName !== undefined && [t('basics.area'), areaName],
+          [t('console.organisation.areaCode'), organisation.areaCode],
+          [t('console.organisation.establishedOn'), founded || t('basics.unknown')],
+          organisation.dissolvedOn !== null && [t('console.organisation.dissolvedOn'), showDay(organisation.dissolvedOn, language)],
+        ]}
+      />
+      {mayCorrect &&
+        (correctingId === organisation.id ? (
+          <BasicsForm organisation={organisation} onClose={() => setCorrectingId(null)} />
+        ) : (
+          <Space wrap>
+            <Button onClick={() => setCorrectingId(organisation.id)}>{t('basics.correct')}</Button>
+            {!isBranch(organisation) && <ImportButton kind="organisations" organisationId={organisation.id} />}
+          </Space>
+        ))}
+      <Particulars key={organisation.id} organisation={organisation} isToday={isToday} />
+      <h2>{t('console.organisation.units', { count: organisation.units.length })}</h2>
+      {organisation.units.length === 0 ? (
+        <p className="quiet">{t('console.organisation.noUnits')}</p>
+      ) : (
+        <table className="plain">
+          <thead>
+            <tr>
+              <th scope="col">{t('console.organisation.unitName')}</th>
+              <th scope="col">{t('console.organisation.creditCode')}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {organisation.units.map((unit) => (
+              <tr key={`${unit.name}${unit.creditCode ?? ''}`}>
+                <td>{unit.name}</td>
+                <td>{unit.creditCode ?? '—'}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,47 @@
+/** Corrects an organisation's area, sector and founding date. */
+import { putBasics, sectors } from '#contract/directory/organisations'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { useDraft } from '../../../ui/field/draft.ts'
+import { Form } from '../../../ui/field/Form.tsx'
+import { AreaField } from '../../../party-life/floating/AreaField.tsx'
+import { useUndo } from '../../../ui/undo.tsx'
+import { foundingText, type Organisation, readFounding } from './organisation.ts'
+import './translations.ts'
+
+export function BasicsForm({ organisation, onClose }: { organisation: Organisation; onClose: () => void }) {
+  const t = useT()
+  const tell = useUndo()
+  const saving = useAction(putBasics)
+  const { id, areaCode, sector, version } = organisation
+  const draft = useDraft(`basics.${id}`, { areaCode, includeBelow: true, sector, establishedOn: foundingText(organisation) })
+  return (
+    <Form
+      label={t('basics.correct')}
+      draft={draft}
+      asks={{
+        areaCode: {
+          type: 'own',
+          label: t('basics.area'),
+          hint: t('basics.areaHint'),
+          wide: true,
+          field: <AreaField onlyHere code={draft.value.areaCode} onArea={(area) => draft.change({ areaCode: area?.code ?? areaCode })} />,
+        },
+        includeBelow: organisation.children > 0 && draft.value.areaCode !== areaCode && { type: 'yes/no', label: t('basics.includeBelow') },
+        sector: { type: 'one of', label: t('console.organisation.sector'), options: sectors, wide: true },
+        establishedOn: { type: 'text', label: t('basics.founded'), hint: t('basics.foundedHint'), longest: 12, wide: true },
+      }}
+      ready={draft.changed}
+      action={saving}
+      onSend={(typed) =>
+        saving.run({ params: { organisationId: id }, body: { ...typed, establishedOn: readFounding(typed.establishedOn), version } })
+      }
+      onDone={({ corrected }) => {
+        onClose()
+        tell(t('basics.corrected', { count: corrected }))
+      }}
+      act={t('console.save')}
+      onLeave={onClose}
+    />
+  )
+}

@@ -1,0 +1,87 @@
+import { Suspense } from 'react'
+import { getOrganisation } from '#contract/directory/organisations'
+import { showDay } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { CallButton } from '../../../../shared/core/rooms/late.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { DayField } from '../../../ui/field/DayField.tsx'
+import { useToday } from '../../../ui/field/today.ts'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { useAddress } from '../../../ui/address.ts'
+import { useMay } from '../../../ui/permissions.ts'
+import { Basics } from './Basics.tsx'
+import { Findings } from './Findings.tsx'
+import { Exports } from '../../../portal/papers/Exports.tsx'
+import { isBranch, type Organisation } from './organisation.ts'
+import { PostsPart } from './PostsPart.tsx'
+import { TermSeats } from './TermSeats.tsx'
+
+/** 概况: what the organisation is, today or as of a day. */
+export function OrganisationPage({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const language = useLanguage()
+  const address = useAddress()
+  const may = useMay()
+  const isOutside = useSession().me.zone !== 'intranet'
+  const today = useToday()
+  const chosen = address.get('asOf')
+  // What will be is not known.
+  const asOf = chosen !== undefined && chosen < today ? chosen : undefined
+  const asked = useOperation(
+    getOrganisation,
+    { params: { organisationId: organisation.id }, query: asOf === undefined ? {} : { asOf } },
+    { keep: true },
+  )
+  return (
+    <div className="page stack">
+      <div className="toolbar">
+        <span className="quiet" id="as-of">
+          {t('console.organisation.asOf')}
+        </span>
+        <DayField
+          aria-label={t('console.organisation.asOf')}
+          value={asOf ?? null}
+          placeholder={t('console.organisation.today')}
+          onDay={(day) => address.set({ asOf: day ?? undefined })}
+        />
+        {asOf !== undefined && (
+          <>
+            <span className="wait">{t('console.organisation.past', { day: showDay(asOf, language) })}</span>
+            <button type="button" className="link" onClick={() => address.set({ asOf: undefined })}>
+              {t('console.organisation.backToToday')}
+            </button>
+          </>
+        )}
+        {isOutside && organisation.dissolvedOn === null && (
+          <span className="toolbar-end">
+            <Suspense>
+              <CallButton key={organisation.id} organisationId={organisation.id} />
+            </Suspense>
+          </span>
+        )}
+      </div>
+      {asOf !== undefined && asOf < organisation.establishedOn ? (
+        <p className="note">{t('console.organisation.notYet', { day: showDay(organisation.establishedOn, language) })}</p>
+      ) : (
+        <Answer asked={asked}>
+          {(shown) => (
+            <div className="columns cards">
+              <Basics organisation={shown} isToday={asOf === undefined} />
+              <div className="stack cards">
+                {asOf === undefined && shown.dissolvedOn === null && <Findings findings={shown.findings} />}
+                <TermSeats organisation={shown} />
+                {asOf === undefined && shown.dissolvedOn === null && may('end:post') && (
+                  <PostsPart key={shown.id} organisationId={shown.id} />
+                )}
+                {isOutside && asOf === undefined && may('read:duty') && (isBranch(shown) || shown.children > 0) && (
+                  <Exports organisationId={shown.id} below={!isBranch(shown)} />
+                )}
+              </div>
+            </div>
+          )}
+        </Answer>
+      )}
+    </div>
+  )
+}

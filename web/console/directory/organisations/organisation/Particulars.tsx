@@ -1,0 +1,75 @@
+/** 登记信息: what is known, what is not yet in one line, and the form in which whoever looks after the organisation puts it right. */
+import { useState } from 'react'
+import { type Particular, particularFields, particulars, putParticulars } from '#contract/directory/particulars'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import type { Questions } from '../../../../shared/questions.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { useDraft } from '../../../ui/field/draft.ts'
+import { Form } from '../../../ui/field/Form.tsx'
+import { useMay } from '../../../ui/permissions.ts'
+import { useUndo } from '../../../ui/undo.tsx'
+import { Facts } from '../../../ui/list/Facts.tsx'
+import type { Organisation } from './organisation.ts'
+
+type Answers = Record<Particular, string>
+
+interface ParticularsProps {
+  organisation: Organisation
+  isToday: boolean
+}
+
+export function Particulars({ organisation, isToday }: ParticularsProps) {
+  const t = useT()
+  const language = useLanguage()
+  const may = useMay()
+  const tell = useUndo()
+  const saving = useAction(putParticulars)
+  /** What stood there when the form was opened; null while it is closed. */
+  const [before, setBefore] = useState<Answers | null>(null)
+  const { id, version, dissolvedOn } = organisation
+  const now = Object.fromEntries(particulars.map((name) => [name, organisation.particulars[name] ?? ''])) as Answers
+  const draft = useDraft(`particulars.${id}`, now)
+  const mayCorrect = isToday && dissolvedOn === null && may('correct:organisation')
+  const wordOf = (name: Particular) => t(particulars.words[name])
+  /** Only what is another now, so that it stands beside what somebody else put right meanwhile. */
+  const save = (from: Answers, to: Answers, seen: number) => {
+    const changes = Object.fromEntries(particulars.flatMap((name) => (to[name] === from[name] ? [] : [[name, to[name]]])))
+    return saving.run({ params: { organisationId: id }, body: { ...changes, version: seen } })
+  }
+
+  if (before !== null) {
+    const asks: Questions<Answers> = Object.fromEntries(
+      particulars.map((name) => [name, { type: 'text', label: wordOf(name), longest: particularFields[name].longest, wide: true }]),
+    )
+    return (
+      <Form
+        label={t('console.organisation.particulars', { name: organisation.shortName })}
+        draft={draft}
+        asks={asks}
+        ready={draft.changed}
+        action={saving}
+        onSend={(typed) => save(before, typed, version)}
+        onDone={(saved, typed) => {
+          setBefore(null)
+          tell(t('console.organisation.corrected'), () => void save(typed, before, saved.version).catch(() => {}))
+        }}
+        act={t('console.save')}
+        onLeave={() => setBefore(null)}
+      />
+    )
+  }
+  const missing = particulars.filter((name) => now[name] === '')
+  return (
+    <>
+      {missing.length < particulars.length && <Facts facts={particulars.map((name) => now[name] !== '' && [wordOf(name), now[name]])} />}
+      {mayCorrect && (
+        <p className="quiet">
+          {missing.length > 0 && t('console.organisation.notKnown', { names: new Intl.ListFormat(language).format(missing.map(wordOf)) })}{' '}
+          <button type="button" className="link" onClick={() => setBefore(now)}>
+            {t('console.organisation.correct')}
+          </button>
+        </p>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,85 @@
+/** 岗位: who may do what for the organisation on the platform, ended here by whoever looks after it. */
+import { Fragment, useState } from 'react'
+import { listPosts } from '#contract/portal/posts'
+import { showDay } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
+import { EndPost } from '../../../portal/identity/posts/EndPost.tsx'
+import { Secretary } from './Secretary.tsx'
+
+export function PostsPart({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const [endingId, setEndingId] = useState<string>()
+  // Those with an office come first; a branch's members follow when they are asked for.
+  const asked = usePages(listPosts, { params: { organisationId }, query: { limit: 8 } })
+  const secretary = asked.data?.pages[0]?.secretary
+  const leave = () => setEndingId(undefined)
+  return (
+    <section aria-labelledby="posts">
+      <h2 id="posts">{t('console.posts.here')}</h2>
+      <p className="quiet">{t('console.posts.hereNote')}</p>
+      {secretary && <Secretary organisationId={organisationId} secretary={secretary} />}
+      <Answer asked={asked}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <>
+              <p className="quiet">{t('console.posts.noneHere')}</p>
+              <ImportButton kind="posts" organisationId={organisationId} />
+            </>
+          ) : (
+            <table className="plain" aria-labelledby="posts">
+              <thead>
+                <tr>
+                  <th scope="col">{t('console.posts.role')}</th>
+                  <th scope="col">{t('console.posts.name')}</th>
+                  <th scope="col">{t('console.from')}</th>
+                  <th scope="col">{t('console.posts.act')}</th>
+                </tr>
+              </thead>
+              <tbody>
+                {items.map((post) => (
+                  <Fragment key={post.id}>
+                    <tr>
+                      <td>{say(post.roleName)}</td>
+                      <td>{post.personName}</td>
+                      <td>{showDay(post.from, language)}</td>
+                      <td>
+                        {post.mayEnd && (
+                          <button
+                            type="button"
+                            className="link"
+                            aria-expanded={post.id === endingId}
+                            aria-label={t('console.posts.endOf', { name: post.personName, role: say(post.roleName) })}
+                            onClick={() => setEndingId(post.id)}
+                          >
+                            {t('console.posts.end')}
+                          </button>
+                        )}
+                      </td>
+                    </tr>
+                    {post.id === endingId && (
+                      <tr>
+                        <td colSpan={4}>
+                          <EndPost post={post} onEnded={leave} onLeave={leave} />
+                        </td>
+                      </tr>
+                    )}
+                  </Fragment>
+                ))}
+              </tbody>
+            </table>
+          )
+        }
+      </Answer>
+      {asked.hasNextPage && (
+        <button type="button" className="link" disabled={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+          {t(asked.isFetchingNextPage ? 'shared.loading' : 'console.more')}
+        </button>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,31 @@
+/** Whoever is registered as the secretary and cannot work as one yet: the one button that asks for the post, or who is being waited for. */
+import { Button } from 'antd'
+import type { z } from 'zod'
+import { type listPosts, putOffice } from '#contract/portal/posts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { useMay } from '../../../ui/permissions.ts'
+
+interface SecretaryProps {
+  organisationId: string
+  secretary: NonNullable<z.output<(typeof listPosts)['returns']>['secretary']>
+}
+
+export function Secretary({ organisationId, secretary: { memberId, name, asked } }: SecretaryProps) {
+  const t = useT()
+  const may = useMay()
+  const asking = useAction(putOffice)
+  const ask = () => void asking.run({ params: { organisationId, memberId } }).catch(() => {})
+  return (
+    <>
+      <p>{t(asked ? 'console.posts.secretaryAsked' : 'console.posts.secretaryWithout', { name })}</p>
+      <Refusal problem={asking.problem} />
+      {!asked && may('change:organisation') && (
+        <Button loading={asking.busy} onClick={ask}>
+          {t('console.posts.askForSecretary')}
+        </Button>
+      )}
+    </>
+  )
+}

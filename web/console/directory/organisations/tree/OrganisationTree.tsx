@@ -1,0 +1,77 @@
+import { Empty } from 'antd'
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { getOrganisation } from '#contract/directory/organisations'
+import { useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { SearchField } from '../../../ui/field/SearchField.tsx'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { pathTo } from '../../../ui/address.ts'
+import { pageAt } from '../../../ui/areas.ts'
+import { ImportButton, useMayImport } from '../../../administration/imports/ImportButton.tsx'
+import '../organisation/translations.ts'
+import { Found } from './Found.tsx'
+import { moveIn, pointIn } from './keys.ts'
+import { TreeItem } from './TreeItem.tsx'
+
+/** The organisations below one's post, read level by level; the selected one stands in the address and is always in sight. */
+export function OrganisationTree({ rootId, selectedId }: { rootId: string; selectedId: string }) {
+  const t = useT()
+  const mayImport = useMayImport()
+  const [q, setQ] = useState('')
+  const [open, setOpen] = useState<ReadonlySet<string>>(new Set([rootId]))
+  const [path, go] = useLocation()
+  const root = useOperation(getOrganisation, { params: { organisationId: rootId }, query: {} })
+  const selected = useOperation(getOrganisation, { params: { organisationId: selectedId }, query: {} }, { enabled: selectedId !== '' })
+  const trail = selected.data?.trail
+  const [shownTrail, setShownTrail] = useState<typeof trail>()
+  if (trail !== shownTrail) {
+    setShownTrail(trail)
+    if (trail) setOpen(new Set([...open, ...trail.map(({ id }) => id).filter((id) => id !== selectedId)]))
+  }
+
+  const toggle = (id: string, to?: boolean) =>
+    setOpen((before) => {
+      const next = new Set(before)
+      if (to ?? !next.has(id)) next.add(id)
+      else next.delete(id)
+      return next
+    })
+  const choose = (id: string) => go(pathTo(id, path.startsWith('/o/') ? pageAt(path) : 'organisation'))
+
+  return (
+    <>
+      <div className="tree-search">
+        <SearchField label={t('console.tree.search')} value={q} onSearch={setQ} maxLength={60} />
+      </div>
+      {q.trim() !== '' ? (
+        <Found
+          q={q}
+          onChoose={(id) => {
+            setQ('')
+            choose(id)
+          }}
+        />
+      ) : (
+        <Answer asked={root}>
+          {(organisation) => (
+            <ul
+              role="tree"
+              className="tree"
+              aria-label={t('console.tree.title')}
+              onKeyDown={(event) => moveIn(event, open, toggle, choose)}
+              onClick={(event) => pointIn(event, toggle, choose)}
+            >
+              <TreeItem organisation={organisation} level={1} open={open} selectedId={selectedId} />
+            </ul>
+          )}
+        </Answer>
+      )}
+      {root.data?.children === 0 && mayImport('organisations', rootId) && (
+        <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={t('basics.empty')}>
+          <ImportButton kind="organisations" organisationId={rootId} />
+        </Empty>
+      )}
+    </>
+  )
+}

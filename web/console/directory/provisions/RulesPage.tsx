@@ -1,0 +1,78 @@
+/** 规则: every rule as it reads here today, and what this province, prefecture or county has laid down itself. */
+import { listRules } from '#contract/directory/provisions'
+import { paramsInWords } from '#rules'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { type Column } from '../../ui/list/Rows.tsx'
+import type { Organisation } from '../organisations/organisation/organisation.ts'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ConfirmListed, isUnconfirmed } from './Defaults.tsx'
+import { RuleRecord, type RuleHere } from './RuleRecord.tsx'
+
+export function RulesPage({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const columns = useRuleColumns()
+  const asked = useOperation(listRules, { params: { organisationId: organisation.id } })
+  const filters = useFilters({
+    words: { type: 'text', label: t('console.rules.search') },
+    which: {
+      type: 'one of',
+      label: t('console.rules.which'),
+      usual: 'open',
+      options: ['open', 'unconfirmed', 'own', 'all'],
+      nameOf: (each) => t(each === 'unconfirmed' ? 'ruleDefaults.unconfirmed' : `console.rules.show.${each}`),
+    },
+  })
+  const { which, words = '' } = filters.chosen
+  const items = asked.data?.items.filter(
+    (rule) =>
+      ({ all: true, open: rule.configurable, own: rule.provisions.length > 0, unconfirmed: isUnconfirmed(rule) })[which] &&
+      `${rule.id} ${rule.name} ${rule.citation}`.toLowerCase().includes(words.toLowerCase()),
+  )
+  return (
+    <ListPage
+      label={t('console.page.rules')}
+      filters={filters}
+      note={t('console.rules.note')}
+      totals={asked.data && t('ruleDefaults.count', { count: asked.data.items.filter(isUnconfirmed).length })}
+      renderActs={() => which === 'unconfirmed' && <ConfirmListed organisation={organisation} rules={items ?? []} />}
+      asked={{ ...asked, data: items && { items } }}
+      empty={t(which === 'own' && words === '' ? 'console.rules.noneOwn' : 'console.rules.notFound')}
+      columns={columns}
+      idOf={({ id }) => id}
+      beside={{
+        rule(ruleId) {
+          const rule = asked.data?.items.find(({ id }) => id === ruleId)
+          return rule && { title: rule.name, body: <RuleRecord organisation={organisation} rule={rule} /> }
+        },
+      }}
+    />
+  )
+}
+
+function useRuleColumns(): Column<RuleHere>[] {
+  const t = useT()
+  const say = useSay()
+  return [
+    { key: 'name', title: t('console.rule.name'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'says', title: t('console.rules.says'), cell: ({ params }) => say(paramsInWords(params)) || '—' },
+    { key: 'source', title: t('console.rule.citation'), cell: ({ citation }) => citation, spare: true },
+    {
+      key: 'own',
+      title: t('console.rules.provisions'),
+      cell(rule) {
+        const [latest] = rule.provisions
+        if (isUnconfirmed(rule)) return <Mark tone="wait">{t('ruleDefaults.unconfirmed')}</Mark>
+        if (rule.defaultReason !== null) return <Mark tone="ok">{t('ruleDefaults.confirmed')}</Mark>
+        if (latest === undefined) return t(rule.configurable ? 'console.rules.open' : 'console.rules.fixed')
+        return (
+          <Mark tone={latest.params === null ? 'calm' : 'accent'}>
+            {t(latest.params === null ? 'console.rules.givenBack' : 'console.rules.laidDown', { area: latest.areaName, day: latest.from })}
+          </Mark>
+        )
+      },
+    },
+  ]
+}

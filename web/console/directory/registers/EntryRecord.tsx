@@ -1,0 +1,151 @@
+/** One entry: what it says, how it came to that, and the form that puts it right. */
+import { Button } from 'antd'
+import { Suspense, useState } from 'react'
+import { getEntry, putEntry } from '#contract/directory/registers'
+import type { Answers } from '#procedures'
+import { answersInWords } from '../../../shared/core/cases/said.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { CodePicture } from '../../../shared/CodePicture.tsx'
+import { platformOrigin } from '../../../shared/origin.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { CallButton } from '../../../shared/core/rooms/late.ts'
+import { CaseForm } from '../../core/cases/CaseForm.tsx'
+import { DayField } from '../../ui/field/DayField.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { type Entry, fieldsOf, type Register } from './register.ts'
+
+interface EntryProps {
+  organisationId: string
+  register: Register
+  entryId: string
+}
+
+export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const may = useMay()
+  const [writing, setWriting] = useState(false)
+  const asked = useOperation(getEntry, { params: { organisationId, register: register.code, entryId } })
+  const wordsOf = (answers: Answers) => answersInWords(fieldsOf(register), answers, say)
+  return (
+    <Answer asked={asked}>
+      {({ changes, ...entry }) =>
+        writing ? (
+          <EntryForm
+            organisationId={entry.organisationId}
+            register={register}
+            entryId={entryId}
+            before={entry}
+            onDone={() => setWriting(false)}
+          />
+        ) : (
+          <div className="stack">
+            <Facts
+              facts={[
+                ...wordsOf(entry.answers),
+                !register.isPlace && [t('console.registers.whose'), entry.organisationName],
+                entry.until !== null && [t('console.registers.until'), showDay(entry.until, language)],
+              ]}
+            />
+            <Suspense>
+              {register.isPlace && <CallButton key={entryId} organisationId={entryId} />}
+              {register.code === 'shifts' && <CallButton key={entryId} organisationId={entry.organisationId} shiftId={entryId} />}
+            </Suspense>
+            {register.code === 'exhibits' && entry.until === null && <Scan entryId={entryId} />}
+            {may(register.isPlace ? 'change:agency' : 'keep:register', entry.organisationId) && (
+              <div className="buttons">
+                <Button type="primary" onClick={() => setWriting(true)}>
+                  {t('console.registers.correct')}
+                </Button>
+              </div>
+            )}
+            <h3>{t('console.registers.changes')}</h3>
+            <ol className="time-line follows">
+              {changes.map(({ version, on, byName, answers, until }, n) => {
+                const before = new Set(wordsOf(changes[n + 1]?.answers ?? {}).map(String))
+                const said = wordsOf(answers).filter((row) => !before.has(String(row)))
+                return (
+                  <li key={version}>
+                    <b>{t(version === 0 ? 'console.registers.written' : 'console.registers.corrected')}</b>{' '}
+                    <span className="quiet">{[showDay(on, language), byName].join(' · ')}</span>
+                    {version > 0 && (
+                      <Facts
+                        facts={[
+                          ...said,
+                          until !== (changes[n + 1]?.until ?? null) && [
+                            t('console.registers.until'),
+                            until === null ? t('console.registers.noEnd') : showDay(until, language),
+                          ],
+                        ]}
+                      />
+                    )}
+                  </li>
+                )
+              })}
+            </ol>
+          </div>
+        )
+      }
+    </Answer>
+  )
+}
+
+/** Printed and put beside the exhibit. */
+function Scan({ entryId }: { entryId: string }) {
+  const t = useT()
+  const address = `${platformOrigin()}/exhibits/${entryId}`
+  const label = t('console.registers.scan', { address })
+  return (
+    <figure>
+      <CodePicture text={address} label={label} />
+      <figcaption className="quiet">{label}</figcaption>
+    </figure>
+  )
+}
+
+export function EntryForm({ organisationId, register, entryId, before, onDone }: EntryProps & { before?: Entry; onDone: () => void }) {
+  const t = useT()
+  const tell = useUndo()
+  const saving = useAction(putEntry)
+  // What was seen when the form was opened: whoever was quicker is not overwritten.
+  const [seen] = useState(before)
+  const [until, setUntil] = useState(before?.until ?? null)
+  async function save(answers: Answers, clear: () => void) {
+    const body = { answers, until, ...(seen === undefined ? {} : { version: seen.version }) }
+    try {
+      await saving.run({ params: { organisationId, register: register.code, entryId }, body })
+    } catch {
+      // Said at its question.
+      return
+    }
+    clear()
+    tell(t('console.registers.saved'))
+    onDone()
+  }
+  return (
+    <CaseForm
+      form={fieldsOf(register)}
+      organisationId={organisationId}
+      name={`entry.${register.code}.${entryId}.${seen?.version ?? 'new'}`}
+      before={seen?.answers ?? {}}
+      act={t('console.save')}
+      busy={saving.busy}
+      problem={saving.problem}
+      onSend={(answers, clear) => void save(answers, clear)}
+      {...(seen === undefined ? {} : { onClose: onDone })}
+      last={
+        seen !== undefined && (
+          <Field label={t('console.registers.until')} hint={t('console.registers.untilHint')} wide>
+            <DayField value={until} onDay={setUntil} />
+          </Field>
+        )
+      }
+    />
+  )
+}

@@ -1,0 +1,161 @@
+/** 名册: what an organisation and those below it have — one register at a time, an entry or a sheet beside it. */
+import { Button } from 'antd'
+import { isAgency } from '#contract/roles'
+import { getRegisterBook } from '#contract/portal/papers'
+import { listEntries, listRegisters } from '#contract/directory/registers'
+import { answerInWords } from '../../../shared/core/cases/said.ts'
+import { callForFile } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePages } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useFile } from '../../../shared/download.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import { ImportButton } from '../../administration/imports/ImportButton.tsx'
+import type { Organisation } from '../organisations/organisation/organisation.ts'
+import { EntryForm, EntryRecord } from './EntryRecord.tsx'
+import { type Entry, fieldsOf, type Register } from './register.ts'
+
+interface RegistersProps {
+  organisationId: string
+  /** Does it stand in the tree of the government? */
+  ofAgency: boolean
+  /** Is it the party committee of a province, prefecture or county? That reads the stations of its area too. */
+  leadsArea?: boolean
+}
+
+/** Of the organisation one looks at. */
+export const RegistersPage = ({ organisation }: { organisation: Organisation }) => (
+  <Registers organisationId={organisation.id} ofAgency={false} leadsArea={organisation.kind === 'LOCAL_COMMITTEE'} />
+)
+
+/** Of the agency in which somebody acts. */
+export function OwnRegisters() {
+  const { post } = useSession()
+  return post && <Registers organisationId={post.organisationId} ofAgency={isAgency({ kind: post.organisationKind })} />
+}
+
+/** 值班表, beside the hand-overs and swaps that it is about. */
+export const Roster = () => <Alone register="shifts" />
+
+/** 共建资源, beside the agreements and projects. */
+export const Offers = () => <Alone register="resources" />
+
+function Alone({ register }: { register: string }) {
+  const { post } = useSession()
+  const registers = useOperation(listRegisters, {}).data?.items.filter(({ code }) => code === register)
+  return post && registers && <One organisationId={post.organisationId} registers={registers} />
+}
+
+function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersProps) {
+  const asked = useOperation(listRegisters, {})
+  return (
+    <Answer asked={asked}>
+      {({ items }) => (
+        <One
+          organisationId={organisationId}
+          registers={items.filter(
+            ({ keptBy, isPlace }) => keptBy === null || (keptBy === 'agencies') === ofAgency || (isPlace && leadsArea),
+          )}
+        />
+      )}
+    </Answer>
+  )
+}
+
+function One({ organisationId, registers }: { organisationId: string; registers: Register[] }) {
+  const t = useT()
+  const say = useSay()
+  const may = useMay()
+  const { post } = useSession()
+  const filters = useFilters({
+    register: {
+      type: 'one of',
+      label: t('console.page.registers'),
+      options: registers.map(({ code }) => code),
+      nameOf: (code) => say(registers.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
+      usual: registers[0]?.code ?? '',
+      spread: true,
+      clears: ['entry', 'new'],
+    },
+    q: { type: 'text', label: t('console.registers.search') },
+    ended: { type: 'yes', is: 'yes', label: t('console.registers.ended') },
+  })
+  const { register: code, ...query } = filters.chosen
+  const register = registers.find((each) => each.code === code)
+  const params = { organisationId, register: code }
+  const asked = usePages(listEntries, { params, query: { ...query, limit: 100 } })
+  const columns = useColumns(register)
+  const book = useFile(() => callForFile(getRegisterBook, { params }))
+  if (register === undefined) return null
+  const keeps = may(register.isPlace ? 'change:agency' : 'keep:register', organisationId)
+  // Those above a station draw its grids on the page 地图.
+  const adds = keeps && !register.isPlace && (code !== 'grids' || post?.organisationKind === 'STATION')
+  return (
+    <ListPage
+      label={say(register.words)}
+      filters={filters}
+      totals={asked.data && t('console.registers.total', { count: asked.data.pages[0]?.total ?? 0 })}
+      asked={asked}
+      empty={t(filters.narrowed ? 'console.registers.notFound' : 'console.registers.empty')}
+      columns={columns}
+      idOf={({ id }) => id}
+      renderActs={() => (
+        <>
+          {keeps && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}
+          <Button loading={book.taking !== undefined} onClick={() => book.take('book')}>
+            {t('console.registers.sheetOut')}
+          </Button>
+        </>
+      )}
+      adds={adds && { words: t('console.registers.add'), newId }}
+      beside={{
+        entry: (entryId) => ({
+          title: say(register.words),
+          body: <EntryRecord organisationId={organisationId} register={register} entryId={entryId} />,
+        }),
+        new: (entryId, open) => ({
+          title: t('console.registers.add'),
+          body: (
+            <EntryForm
+              key={entryId}
+              organisationId={organisationId}
+              register={register}
+              entryId={entryId}
+              onDone={() => open('entry', entryId)}
+            />
+          ),
+        }),
+      }}
+    >
+      <p className="toolbar quiet">{say(register.about)}</p>
+      <Refusal problem={book.problem} />
+    </ListPage>
+  )
+}
+
+function useColumns(register: Register | undefined): Column<Entry>[] {
+  const t = useT()
+  const say = useSay()
+  const listed = Object.entries(register === undefined ? {} : fieldsOf(register)).filter(([, field]) => field.listed === true)
+  return [
+    ...listed.map(([key, field], n): Column<Entry> => {
+      const cell = ({ answers }: Entry) => (answers[key] === undefined ? '—' : answerInWords(field, answers[key], say))
+      return {
+        key,
+        title: say(field.short ?? field.words),
+        cell: n === 0 ? (entry) => <b>{cell(entry)}</b> : cell,
+        number: field.type === 'number',
+        spare: n > 3,
+      }
+    }),
+    ...(register?.isPlace === true
+      ? []
+      : [{ key: 'whose', title: t('console.registers.whose'), cell: ({ organisationName }: Entry) => organisationName }]),
+  ]
+}

@@ -1,0 +1,83 @@
+/** 发展党员 at a desk: everybody who is on their way, at a branch or below a committee, and the way of one beside them. */
+import { Button } from 'antd'
+import { getAdmission, listAdmissions } from '#contract/membership/admission'
+import { Application, HandedDown, Joining } from '../../../shared/membership/admission/Beginning.tsx'
+import { Way } from '../../../shared/membership/admission/Way.tsx'
+import { daysOf, type Face, lacking, nameAmong, type Row, stepInWords } from '../../../shared/membership/admission/translations.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { CaseForm } from '../../core/cases/CaseForm.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { PlaceLink } from '../../ui/PlaceLink.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+
+const face: Face = { Form: CaseForm, Link: PlaceLink }
+
+export function AdmissionsPage({ organisation: { id: organisationId } }: { organisation: Organisation }) {
+  const t = useT()
+  const address = useAddress()
+  const ended = address.get('ended') !== undefined
+  const asked = useOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
+  const { items = [], more = false, begins = false, toJoin = [], quota = null, books = null } = asked.data ?? {}
+  const columns = useColumns(items, organisationId, ended)
+  const show = (admission: string) => address.set({ admission, new: undefined })
+  return (
+    <ListPage
+      label={t('admission.title')}
+      asked={asked}
+      empty={t(ended ? 'admission.noneEnded' : 'admission.none')}
+      columns={columns}
+      idOf={({ id }) => id}
+      note={more ? t('admission.more') : undefined}
+      adds={begins && { words: t('admission.apply') }}
+      renderActs={() => (
+        <Button onClick={() => address.set({ ended: ended ? undefined : 'yes' })}>
+          {t(ended ? 'admission.showOpen' : 'admission.showEnded')}
+        </Button>
+      )}
+      beside={{
+        admission: (id) => ({
+          title: items.find((row) => row.id === id)?.name ?? t('admission.title'),
+          body: <AdmissionRecord organisationId={organisationId} admissionId={id} />,
+        }),
+        new: () => ({ title: t('admission.apply'), body: <Application organisationId={organisationId} face={face} onBegun={show} /> }),
+      }}
+    >
+      <div className="admission admission-above">
+        <HandedDown organisationId={organisationId} face={face} quota={quota} books={books} />
+        <Joining organisationId={organisationId} face={face} toJoin={toJoin} onBegun={show} />
+      </div>
+    </ListPage>
+  )
+}
+
+function useColumns(items: readonly Row[], organisationId: string, ended: boolean): Column<Row>[] {
+  const t = useT()
+  const isAbove = items.some((row) => row.organisationId !== organisationId)
+  return [
+    { key: 'name', title: t('admission.name'), cell: (row) => <b>{nameAmong(row, items)}</b> },
+    ...(isAbove ? [{ key: 'branch', title: t('admission.branch'), spare: true, cell: (row: Row) => row.organisationName }] : []),
+    { key: 'stands', title: t('admission.stands'), spare: !ended, cell: ({ stateWords }) => t(stateWords) },
+    { key: 'next', title: t('admission.next'), cell: ({ next }) => (next === null ? '—' : stepInWords(next)) },
+    { key: 'by', title: t('admission.by'), spare: true, cell: ({ next }) => next?.by ?? '—' },
+    {
+      key: 'when',
+      title: t('admission.when'),
+      cell: (row) => (
+        <span title={[row.next?.earliest, row.next?.latest].flatMap((day) => (day ? [t(day.sentence)] : [])).join('\n')}>
+          {daysOf(row) || '—'} {row.next?.late === true && <Mark tone="late">{t('shared.turn.late')}</Mark>}
+        </span>
+      ),
+    },
+    { key: 'missing', title: t('admission.missing'), spare: true, cell: (row) => lacking(row) || '—' },
+  ]
+}
+
+export function AdmissionRecord({ organisationId, admissionId }: { organisationId: string; admissionId: string }) {
+  const asked = useOperation(getAdmission, { params: { organisationId, admissionId } }, { staleTime: 0 })
+  return <Answer asked={asked}>{(admission) => <Way admission={admission} face={face} />}</Answer>
+}

@@ -1,0 +1,24 @@
+import { Link } from 'wouter'
+import { BookPage } from '../../../shared/membership/dues/BookPage.tsx'
+import { useT } from '../../../shared/i18n.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { pathTo } from '../../ui/address.ts'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+
+/** 党费: each organisation reads its own book, and none of those below. */
+export function DuesPage({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const { post } = useSession()
+  if (post !== null && post.organisationId !== organisation.id)
+    return (
+      <Empty text={t('dues.ownOnly')}>
+        <Link href={pathTo(post.organisationId, 'dues')}>{post.organisationName}</Link>
+      </Empty>
+    )
+  return (
+    <div className="page">
+      <BookPage organisationId={organisation.id} />
+    </div>
+  )
+}

@@ -1,0 +1,169 @@
+/** 名册核对: what differs from the national roster, person by person and item by item. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import {
+  differenceKinds,
+  dropNationalRoster,
+  listDifferences,
+  nationalItems,
+  type plainItems,
+  putNationalRoster,
+  readNationalRoster,
+  takeItem,
+} from '#contract/membership/national'
+import type { ReturnsOf } from '#contract/operation'
+import { call } from '../../../shared/client.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, usePages, useWork } from '../../../shared/query.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { SheetChoice } from '../../ui/field/SheetChoice.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import { MemberPane } from '../../directory/members/MemberPane.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { RosterFiles } from './RosterFiles.tsx'
+import './translations.ts'
+
+type Differences = ReturnsOf<typeof listDifferences>
+type Difference = Differences['items'][number]
+
+const tones = { DIFFERS: 'wait', ONLY_HERE: 'accent', ONLY_THERE: 'late' } as const
+
+export function NationalPage({ organisation: { id: organisationId } }: { organisation: Organisation }) {
+  const t = useT()
+  const filters = useFilters({
+    kind: { type: 'one of', label: t('statistics.national.kind'), none: t('statistics.national.anyKind'), options: differenceKinds },
+  })
+  const asked = usePages(listDifferences, { params: { organisationId }, query: { ...filters.chosen, limit: 100 } })
+  const columns = useColumns(organisationId)
+  const first = asked.data?.pages[0]
+  return (
+    <ListPage
+      label={t('console.page.national')}
+      filters={filters}
+      asked={asked}
+      empty={t(first?.uploaded ? 'statistics.national.alike' : 'statistics.national.none')}
+      totals={first?.uploaded ? t('statistics.national.totals', { same: first.same, ...first.counts }) : undefined}
+      above={first && <Upload organisationId={organisationId} uploaded={first.uploaded} />}
+      renderActs={(open) => <Button onClick={() => open('files', 'yes')}>{t('statistics.national.files')}</Button>}
+      idOf={(row) => (row.memberId === null ? row.key : `${row.organisationId}~${row.memberId}`)}
+      columns={columns}
+      beside={{
+        member(id) {
+          const [branchId = '', memberId] = id.split('~')
+          if (memberId === undefined) return undefined
+          return {
+            title: t('statistics.national.record'),
+            body: <MemberPane branchId={branchId} memberId={memberId} newId="" onDone={() => {}} />,
+          }
+        },
+        files: () => ({ title: t('statistics.national.files'), wide: true, body: <RosterFiles organisationId={organisationId} /> }),
+      }}
+    />
+  )
+}
+
+function useColumns(organisationId: string): Column<Difference>[] {
+  const t = useT()
+  return [
+    { key: 'name', title: t('statistics.national.person'), cell: (row) => row.name },
+    { key: 'number', title: t(nationalItems.words.identityNumber), spare: true, cell: (row) => row.identityMasked },
+    { key: 'branch', title: t('statistics.branch'), spare: true, cell: (row) => row.organisationName },
+    {
+      key: 'kind',
+      title: t('statistics.national.kind'),
+      cell: ({ kind }) => <Mark tone={tones[kind]}>{t(differenceKinds.words[kind])}</Mark>,
+    },
+    { key: 'what', title: t('statistics.national.what'), cell: (row) => <Fields organisationId={organisationId} difference={row} /> },
+  ]
+}
+
+function Upload({ organisationId, uploaded }: { organisationId: string; uploaded: Differences['uploaded'] }) {
+  const t = useT()
+  const language = useLanguage()
+  const writes = useMay()('write:member')
+  const dropping = useAction(dropNationalRoster)
+  const [notices, setNotices] = useState<ReturnsOf<typeof readNationalRoster>['notices']>([])
+  const params = { organisationId }
+  const putting = useWork(async (file: File) => {
+    setNotices([])
+    const { items, rows, notices: found } = await call(readNationalRoster, { params, body: file })
+    await call(putNationalRoster, { params, body: { items, rows } })
+    setNotices(found)
+  })
+
+  return (
+    <section className="stack">
+      <p>
+        {uploaded
+          ? t('statistics.national.uploaded', { name: uploaded.byName, day: showDay(uploaded.on, language) })
+          : t('statistics.national.how')}
+      </p>
+      {writes && (
+        <SheetChoice isNext={!uploaded} disabled={putting.busy} onFile={(file) => void putting.run(file).catch(() => {})}>
+          {uploaded && (
+            <Button type="link" onClick={() => void dropping.run({ params }).catch(() => {})}>
+              {t('statistics.national.drop')}
+            </Button>
+          )}
+        </SheetChoice>
+      )}
+      {uploaded && notices.length > 0 && (
+        <details>
+          <summary>{t('statistics.national.notices', { number: notices.length })}</summary>
+          {notices.map((notice) => (
+            <p key={notice.zh}>{t(notice)}</p>
+          ))}
+        </details>
+      )}
+      <Refusal problem={putting.problem ?? dropping.problem} />
+    </section>
+  )
+}
+
+function Fields({ organisationId, difference: { memberId, name, fields, note } }: { organisationId: string; difference: Difference }) {
+  const t = useT()
+  const tell = useUndo()
+  const writes = useMay()('write:member')
+  const taking = useAction(takeItem)
+
+  function take({ item, there }: Difference['fields'][number]) {
+    taking
+      .run({ params: { organisationId, memberId: memberId ?? '' }, body: { item: item as (typeof plainItems)[number], there: there.zh } })
+      .then(
+        () => tell(t('statistics.national.taken', { name, item: t(nationalItems.words[item]), value: t(there) })),
+        () => {},
+      )
+  }
+
+  return (
+    <div className="in-full">
+      {fields.map((field) => {
+        const item = t(nationalItems.words[field.item])
+        return (
+          <p key={field.item}>
+            <b>{item}</b> {t('statistics.national.both', { here: t(field.here) || '—', there: t(field.there) || '—' })}{' '}
+            {field.canTake && writes && (
+              <button
+                type="button"
+                className="link"
+                aria-label={t('statistics.national.takeNamed', { name, item })}
+                disabled={taking.busy}
+                onClick={() => take(field)}
+              >
+                {t('statistics.national.take')}
+              </button>
+            )}
+          </p>
+        )
+      })}
+      {note && <p className="quiet">{t(note)}</p>}
+      <Refusal problem={taking.problem} />
+    </div>
+  )
+}

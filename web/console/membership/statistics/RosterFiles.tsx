@@ -1,0 +1,56 @@
+/** Exports the roster as Excel, and links to its import. */
+import { Button, Input } from 'antd'
+import { getFullRosterBook, getRosterBook } from '#contract/membership/national'
+import { callForFile } from '../../../shared/client.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useFile } from '../../../shared/download.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { ImportButton } from '../../administration/imports/ImportButton.tsx'
+
+export function RosterFiles({ organisationId }: { organisationId: string }) {
+  return (
+    <div className="stack">
+      <Out organisationId={organisationId} />
+      <div className="buttons">
+        <ImportButton kind="roster" organisationId={organisationId} />
+      </div>
+    </div>
+  )
+}
+
+function Out(params: { organisationId: string }) {
+  const t = useT()
+  const may = useMay()
+  // It is still there for whoever comes back once the other person has agreed.
+  const draft = useDraft(`roster.${params.organisationId}`, { purpose: '' })
+  const { purpose } = draft.value
+  const { take, taking, problem } = useFile((isFull: boolean) =>
+    isFull ? callForFile(getFullRosterBook, { params, purpose: purpose.trim() }) : callForFile(getRosterBook, { params }),
+  )
+  return (
+    <section className="card">
+      <h3>{t('statistics.national.out')}</h3>
+      <div className="buttons">
+        <Button loading={taking === false} onClick={() => take(false)}>
+          {t('statistics.national.masked')}
+        </Button>
+        <span className="quiet">{t('statistics.national.outHow')}</span>
+      </div>
+      {may('reveal:member') && (
+        <>
+          <label htmlFor="export-purpose">{t('statistics.national.purpose')}</label>
+          <Input id="export-purpose" value={purpose} maxLength={100} onChange={({ target }) => draft.set({ purpose: target.value })} />
+          <div className="buttons">
+            <Button disabled={purpose.trim() === ''} loading={taking === true} onClick={() => take(true)}>
+              {t('statistics.national.full')}
+            </Button>
+            <span className="quiet">{t('statistics.national.purposeHint')}</span>
+          </div>
+        </>
+      )}
+      <Refusal problem={problem} />
+    </section>
+  )
+}

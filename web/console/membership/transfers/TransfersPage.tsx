@@ -1,0 +1,150 @@
+/** 在途转接: what leaves or comes, what is stuck first and at whom; the case opens beside it. */
+import { Button } from 'antd'
+import { useId, useState } from 'react'
+import type { ReturnsOf } from '#contract/operation'
+import { getTransferFile, importTransferFile, listTransfers, transferFiles } from '#contract/membership/transfers'
+import { useBegins } from '../../../shared/core/cases/useBegins.ts'
+import { callForFile } from '../../../shared/client.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useFile } from '../../../shared/download.ts'
+import '../../../shared/membership/transfers/translations.ts'
+import { Beginning } from '../../core/cases/Beginning.tsx'
+import { CaseRecord } from '../../core/cases/CaseRecord.tsx'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+
+type Row = ReturnsOf<typeof listTransfers>['items'][number]
+
+const ofCommittee = ['transfer-in', 'transfer-whole'] as const
+
+export function TransfersPage({ organisation: { id: organisationId, kind } }: { organisation: Organisation }) {
+  const t = useT()
+  const begins = useBegins()
+  const isOwn = useSession().post?.organisationId === organisationId
+  const asked = useOperation(listTransfers, { params: { organisationId } })
+  const columns = useColumns()
+  // A case stays open beside the list when it has ended and left it.
+  const [places] = useState(() => new Map<string, string>())
+  for (const { caseId, at } of asked.data?.items ?? []) places.set(caseId, at)
+  // A member's transfer begins at their branch, also where a committee writes it down.
+  const kinds = isOwn ? ofCommittee.filter((code) => begins({ code })) : kind.endsWith('BRANCH') ? (['transfer'] as const) : []
+  return (
+    <ListPage
+      label={t('transfers.title')}
+      asked={asked}
+      empty={t('transfers.none')}
+      columns={columns}
+      idOf={({ caseId }) => caseId}
+      totals={asked.data && t('transfers.totals', asked.data)}
+      renderActs={(open) => (
+        <>
+          {kinds.map((code) => (
+            <Button key={code} onClick={() => open('new', code)}>
+              {t(`transfers.kind.${code}`)}
+            </Button>
+          ))}
+          {isOwn && kinds.length > 0 && <Button onClick={() => open('file', 'yes')}>{t('transfers.import')}</Button>}
+        </>
+      )}
+      beside={{
+        case(caseId) {
+          const at = places.get(caseId) ?? organisationId
+          const file = asked.data?.items.find((row) => row.caseId === caseId)?.file
+          return {
+            title: t('transfers.one'),
+            body: (
+              <>
+                {file && <SignedFile organisationId={at} caseId={caseId} file={file} />}
+                <CaseRecord organisationId={at} caseId={caseId} />
+              </>
+            ),
+          }
+        },
+        new(code, open) {
+          const procedure = kinds.find((one) => one === code)
+          const onOpened = (caseId: string | undefined) => open('case', caseId)
+          return (
+            procedure && {
+              title: t(`transfers.kind.${procedure}`),
+              body: <Beginning organisationId={organisationId} procedure={procedure} onOpened={onOpened} />,
+            }
+          )
+        },
+        file: (_id, open) => ({
+          title: t('transfers.import'),
+          body: <Import organisationId={organisationId} onTaken={(caseId) => open('case', caseId)} />,
+        }),
+      }}
+    />
+  )
+}
+
+function useColumns(): Column<Row>[] {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const day = (value: string | null) => (value === null ? '—' : showDay(value, language))
+  return [
+    { key: 'name', title: t('transfers.name'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'way', title: t('transfers.way'), cell: ({ from, to }) => `${from} → ${to}` },
+    {
+      key: 'stands',
+      title: t('transfers.stands'),
+      cell: ({ stateWords, waitsAt, stuck }) => (
+        <>
+          {say(stateWords)} <span className="quiet">{waitsAt}</span>
+          {stuck !== null && (
+            <div>
+              <Mark tone="late">{t('transfers.stuck')}</Mark> {say(stuck)}
+            </div>
+          )}
+        </>
+      ),
+    },
+    { key: 'due', title: t('transfers.due'), cell: ({ due }) => day(due), spare: true },
+    { key: 'validUntil', title: t('transfers.validUntil'), cell: ({ validUntil }) => day(validUntil), spare: true },
+  ]
+}
+
+function SignedFile({ file, ...params }: { organisationId: string; caseId: string; file: NonNullable<Row['file']> }) {
+  const t = useT()
+  const { take, taking, problem } = useFile(() => callForFile(getTransferFile, { params }))
+  return (
+    <div className="stack">
+      <div className="buttons">
+        <Button loading={taking !== undefined} onClick={() => take(file)}>
+          {t(transferFiles.words[file])}
+        </Button>
+      </div>
+      <p className="quiet">{t('transfers.fileNote')}</p>
+      <Refusal problem={problem} />
+    </div>
+  )
+}
+
+function Import({ organisationId, onTaken }: { organisationId: string; onTaken: (caseId: string) => void }) {
+  const t = useT()
+  const id = useId()
+  const { run, busy, problem } = useAction(importTransferFile)
+  async function send(input: HTMLInputElement) {
+    const file = await input.files?.[0]?.text()
+    input.value = ''
+    if (file !== undefined) onTaken((await run({ params: { organisationId }, body: { file } })).caseId)
+  }
+  return (
+    <div className="stack">
+      <p>{t('transfers.importNote')}</p>
+      <div className="field">
+        <label htmlFor={id}>{t('transfers.choose')}</label>
+        <input id={id} type="file" disabled={busy} accept=".jws,.txt" onChange={({ target }) => void send(target).catch(() => {})} />
+      </div>
+      <Refusal problem={problem} />
+    </div>
+  )
+}

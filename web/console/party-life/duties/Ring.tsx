@@ -1,0 +1,28 @@
+import type { z } from 'zod'
+import type { listToHelp } from '#contract/party-life/duties'
+import { useT } from '../../../shared/i18n.ts'
+import { usePhoneOf } from '../../../shared/directory/members/phoneOf.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { useMay } from '../../ui/permissions.ts'
+
+export type Helped = z.output<typeof listToHelp.returns>['items'][number]
+
+/** The secretary to ring. */
+export function Ring({ secretary: { organisationId, organisationName, memberId, name } }: { secretary: NonNullable<Helped['secretary']> }) {
+  const t = useT()
+  const may = useMay()
+  const { phone, look, busy, problem } = usePhoneOf(organisationId, memberId, t('console.duties.ringPurpose'))
+  return (
+    <span>
+      {t('shared.lacking.secretary', { organisation: organisationName, name })}{' '}
+      {phone === undefined && may('reveal:member') && (
+        <button type="button" className="link" disabled={busy} aria-label={t('console.duties.ringOf', { name })} onClick={look}>
+          {t('console.duties.ring')}
+        </button>
+      )}
+      {phone === null && t('console.duties.noNumber')}
+      {typeof phone === 'string' && <a href={`tel:${phone}`}>{phone}</a>}
+      <Refusal problem={problem} />
+    </span>
+  )
+}

@@ -1,0 +1,99 @@
+import { Link } from 'wouter'
+import type { z } from 'zod'
+import { type Duty as Shape, dutyStates } from '#contract/party-life/duties'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { periodInYear } from '../../../shared/period.ts'
+import { dutyName, useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
+import { pathTo } from '../../ui/address.ts'
+import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import { type Helped, Ring } from './Ring.tsx'
+
+export type Duty = z.output<typeof Shape>
+
+export const dutyTones: Record<Duty['state'], Tone> = {
+  NOT_APPLICABLE: 'calm',
+  UPCOMING: 'calm',
+  DUE_SOON: 'wait',
+  MET: 'ok',
+  MET_LATE_ENTRY: 'ok',
+  MISSED: 'late',
+  EXEMPT: 'calm',
+}
+
+export function useDutyColumns(named: boolean): Column<Duty>[] {
+  const t = useT()
+  const say = useSay()
+  const nameOf = useRuleName()
+  const columns: (Column<Duty> | false)[] = [
+    named && { key: 'organisation', title: t('console.duties.organisation'), cell: (row) => <b>{row.organisationName}</b> },
+    { key: 'rule', title: t('console.duties.rule'), cell: nameOf },
+    {
+      key: 'period',
+      title: t('console.duties.period'),
+      cell: (row) => (row.period === '-' ? t('console.duties.standing') : periodInYear(row.period, t)),
+    },
+    {
+      key: 'state',
+      title: t('console.duties.state'),
+      cell: (row) => <Mark tone={dutyTones[row.state]}>{t(dutyStates.words[row.state])}</Mark>,
+    },
+    // Beside other branches a count would be a comparison; it stands in the record.
+    !named && { key: 'done', title: t('console.duties.done'), cell: (row) => `${row.done} / ${row.required}`, number: true },
+    { key: 'why', title: t('console.duties.sentence'), cell: (row) => <span className="quiet">{say(row.why)}</span>, spare: true },
+  ]
+  return columns.filter((column) => column !== false)
+}
+
+export type HelpRow = Helped['items'][number] & {
+  organisation: Helped
+  /** The organisation is named once. */
+  first: boolean
+}
+
+/** What is missing and what help would do. Nothing to count, nothing to sort by. */
+export function useHelpColumns(): Column<HelpRow>[] {
+  const t = useT()
+  const say = useSay()
+  const columns: Column<HelpRow>[] = [
+    {
+      key: 'organisation',
+      title: t('console.duties.organisation'),
+      cell: ({ organisation, first }) =>
+        first && (
+          <>
+            <Link href={pathTo(organisation.organisationId, 'duties')}>{organisation.organisationName}</Link>
+            {organisation.trail !== '' && (
+              <>
+                <br />
+                <small>{organisation.trail}</small>
+              </>
+            )}
+          </>
+        ),
+    },
+    {
+      key: 'rule',
+      title: t('console.duties.rule'),
+      cell: (row) => dutyName(row, t),
+    },
+    {
+      key: 'period',
+      title: t('console.duties.period'),
+      cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodInYear(period, t)),
+    },
+    { key: 'help', title: t('console.duties.help'), cell: ({ help }) => say(help) },
+    {
+      key: 'ring',
+      title: t('console.duties.ring'),
+      cell: ({ organisation: { secretary }, first }) => first && secretary && <Ring secretary={secretary} />,
+    },
+    {
+      key: 'together',
+      title: t('console.duties.together'),
+      cell: ({ organisation: { organisationId }, first }) =>
+        first && <Link href={pathTo(organisationId, 'year')}>{t('console.duties.toYear')}</Link>,
+    },
+  ]
+  return columns
+}

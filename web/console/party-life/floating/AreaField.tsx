@@ -1,0 +1,87 @@
+/** A place: any area of the province by characters, pinyin or initials, or one of the other provinces. Codes and words, never where somebody is. */
+import { CaretDownOutlined } from '@ant-design/icons'
+import { Select } from 'antd'
+import { type ReactNode, useState } from 'react'
+import { getArea, listChildAreas, searchAreas } from '#contract/directory/areas'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { isInProvince, useRegion } from '../../../shared/installation.ts'
+import { otherProvinces } from '../../../shared/provinces.ts'
+import { useOperation } from '../../../shared/query.ts'
+
+export interface Area {
+  /** Twelve digits here, six for another province. */
+  code: string
+  name: string
+}
+
+interface AreaFieldProps {
+  code: string | null
+  /** Its name where it is known already. */
+  name?: string
+  onArea: (area: Area | null) => void
+  placeholder?: string
+  /** Only the served area is offered. */
+  onlyHere?: boolean
+  id?: string
+  'aria-label'?: string
+  'aria-invalid'?: boolean
+  'aria-describedby'?: string | undefined
+}
+
+export function AreaField({ code, name, onArea, placeholder, onlyHere = false, ...rest }: AreaFieldProps) {
+  const t = useT()
+  const [q, setQ] = useState('')
+  const words = q.trim()
+  const language = useLanguage()
+  const region = useRegion()
+  const served = onlyHere && region?.served?.code.endsWith('0000000000') === false ? region.served : undefined
+  const found = useOperation(searchAreas, { query: { q: words, within: served?.code, limit: 20 } }, { keep: true, enabled: words !== '' })
+  const below = useOperation(listChildAreas, { params: { code: served?.code ?? '' } }, { enabled: served !== undefined })
+  const known = useOperation(getArea, { params: { code: (code ?? '').padEnd(12, '0') } }, { enabled: isInProvince(code ?? '') && !name })
+  const outside = (onlyHere ? [] : otherProvinces())
+    .map((value) => ({ value, label: t(`console.floating.province.${value.slice(0, 2)}`), above: '' }))
+    .filter(({ label }) => label.toLowerCase().includes(words.toLowerCase()))
+  const first = served === undefined ? region?.divisions.map((area) => ({ ...area, trail: [] })) : below.data?.items
+  const areas: { code: string; name: string; trail: { name: string }[] }[] = (words === '' ? first : found.data?.items) ?? []
+  const province = region && (language === 'zh' ? region.province.name : t(`console.floating.province.${region.province.code}`))
+  const inside = areas.map((area) => ({
+    value: area.code,
+    label: area.name,
+    above: area.trail
+      .map((each) => each.name)
+      .slice(1)
+      .join(' › '),
+  }))
+  const named = name || known.data?.name || outside.find(({ value }) => value === code)?.label || code
+  return (
+    <Select
+      {...rest}
+      className="area-field"
+      showSearch={{ filterOption: false, onSearch: setQ }}
+      allowClear
+      suffixIcon={<CaretDownOutlined aria-hidden />}
+      // With its name, since what is looked for now need not hold it.
+      labelInValue
+      value={code === null ? null : { value: code, label: named }}
+      placeholder={placeholder ?? t('console.floating.areaPlaceholder')}
+      notFoundContent={found.error?.message ?? t('console.floating.areaNone')}
+      options={[
+        { label: served?.shortName ?? province, options: inside },
+        { label: t('console.floating.outside'), options: outside },
+      ].filter((option) => !('options' in option) || option.options.length > 0)}
+      optionRender={showOption}
+      onChange={(next: { value: string; label: ReactNode } | undefined) => {
+        const option = [...inside, ...outside].find(({ value }) => value === next?.value)
+        onArea(option === undefined ? null : { code: option.value, name: option.label })
+      }}
+    />
+  )
+}
+
+/** A name with where it lies. */
+const showOption = (option: { label?: ReactNode; data: object }) => (
+  <span className="organisation-option">
+    {option.label}
+    <small>{(option.data as { above?: string }).above}</small>
+  </span>
+)

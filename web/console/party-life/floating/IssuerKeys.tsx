@@ -1,0 +1,230 @@
+/**
+ * 发证密钥和信任名单: the keys that sign passes, opened and rotated by the organisation department, and at the province its roots and its partners.
+ * One that got out, or whose agreement ends, is withdrawn from a moment on.
+ */
+import { Button } from 'antd'
+import { useState } from 'react'
+import type { z } from 'zod'
+import { listTrustedKeys, rotateIssuerKey, type TrustedKey as Shape, withdrawKey } from '#contract/party-life/passes'
+import { showDay, showMoment } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { newIdFor, useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { MomentField } from '../../ui/field/MomentField.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { useMay } from '../../ui/permissions.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { isIssuer } from './sections.ts'
+
+type TrustedKey = z.output<typeof Shape>
+
+export function IssuerKeys({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const may = useMay()
+  const asked = useOperation(listTrustedKeys, { params: { organisationId: organisation.id } })
+  const columns = useKeyColumns(organisation.children > 0)
+  const keys = asked.data?.items
+  const certifies = may('certify:issuer')
+  const issuer = isIssuer(organisation)
+  return (
+    <ListPage
+      label={t('console.floating.section.keys')}
+      note={t('console.floating.keys.note')}
+      asked={asked}
+      empty={t(certifies ? 'console.floating.keys.none' : 'console.floating.keys.noneHere')}
+      columns={columns}
+      idOf={(row) => row.kid}
+      beside={{
+        id: (openKid) => {
+          const open = keys?.find(({ kid }) => kid === openKid)
+          return (
+            open && {
+              title: t('console.floating.keys.record'),
+              body: <KeyPane issuerKey={open} seenFrom={organisation.id} withdraws={certifies && open.withdrawnAt === null} />,
+            }
+          )
+        },
+      }}
+    >
+      {certifies && !issuer && <p className="quiet">{t('console.floating.keys.choose')}</p>}
+      {certifies && issuer && keys !== undefined && (
+        <Rotate
+          organisation={organisation}
+          current={keys.find((key) => key.organisationId === organisation.id && key.withdrawnAt === null)}
+        />
+      )}
+    </ListPage>
+  )
+}
+
+function useKeyColumns(named: boolean): Column<TrustedKey>[] {
+  const t = useT()
+  const language = useLanguage()
+  const columns: (Column<TrustedKey> | false)[] = [
+    { key: 'kid', title: t('console.floating.keys.kid'), cell: (row) => <code>{row.kid}</code> },
+    { key: 'state', title: t('console.floating.state'), cell: (row) => <KeyState issuerKey={row} /> },
+    named && { key: 'organisation', title: t('console.floating.keys.whose'), cell: (row) => <Whose issuerKey={row} /> },
+    { key: 'from', title: t('console.floating.keys.validFrom'), cell: (row) => showDay(row.validFrom, language) },
+    {
+      key: 'until',
+      title: t('console.floating.keys.validUntil'),
+      cell: (row) => (row.validUntil === null ? '' : showDay(row.validUntil, language)),
+      spare: true,
+    },
+    { key: 'passes', title: t('console.floating.keys.passes'), cell: (row) => row.passes, number: true },
+  ]
+  return columns.filter((column) => column !== false)
+}
+
+function KeyState({ issuerKey: { withdrawnAt, validUntil } }: { issuerKey: TrustedKey }) {
+  const t = useT()
+  const today = useToday()
+  if (withdrawnAt !== null) return <Mark tone="bad">{t('console.floating.keys.withdrawn')}</Mark>
+  if (validUntil !== null && validUntil < today) return <Mark tone="calm">{t('console.floating.keys.ended')}</Mark>
+  return <Mark tone="ok">{t('console.floating.keys.good')}</Mark>
+}
+
+/** A new key signs from now on; what the one before signed stays good until it ends. */
+function Rotate({ organisation: { id, shortName: name }, current }: { organisation: Organisation; current: TrustedKey | undefined }) {
+  const t = useT()
+  const tell = useUndo()
+  const [open, setOpen] = useState(false)
+  const keyId = newIdFor(`key.${id}`)
+  const draft = useDraft(`key.${keyId}`, {})
+  const rotating = useAction(rotateIssuerKey)
+  const step = t(current === undefined ? 'console.floating.keys.openKey' : 'console.floating.keys.rotate')
+  if (!open) {
+    return (
+      <div className="buttons">
+        <Button type={current === undefined ? 'primary' : 'default'} onClick={() => setOpen(true)}>
+          {step}
+        </Button>
+      </div>
+    )
+  }
+  return (
+    <Form
+      label={step}
+      draft={draft}
+      asks={{}}
+      action={rotating}
+      onSend={() => rotating.run({ params: { organisationId: id, keyId } })}
+      onDone={() => {
+        tell(t('console.floating.keys.rotated', { name }))
+        setOpen(false)
+      }}
+      act={t('console.floating.step.confirm', { step, name })}
+      follows={[
+        t('console.floating.keys.rotateThen', { name }),
+        current !== undefined && t('console.floating.keys.rotateKeeps', { count: current.passes }),
+      ]}
+      onLeave={() => setOpen(false)}
+    />
+  )
+}
+
+/** Whose it is, and for what when that is more than passes. */
+function Whose({ issuerKey: { name, purpose } }: { issuerKey: TrustedKey }) {
+  const t = useT()
+  return purpose === 'ISSUER' ? (
+    name
+  ) : (
+    <>
+      {name} <Mark tone="calm">{t(`console.floating.keys.purpose.${purpose}`)}</Mark>
+    </>
+  )
+}
+
+interface KeyPaneProps {
+  issuerKey: TrustedKey
+  /** The organisation whose page it is. */
+  seenFrom: string
+  withdraws: boolean
+}
+
+function KeyPane({ issuerKey, seenFrom, withdraws }: KeyPaneProps) {
+  const t = useT()
+  const language = useLanguage()
+  const [withdrawing, setWithdrawing] = useState(false)
+  return (
+    <>
+      <p className="member-name">
+        <code>{issuerKey.kid}</code> <KeyState issuerKey={issuerKey} />
+      </p>
+      <Facts
+        facts={[
+          [t('console.floating.keys.whose'), <Whose key="whose" issuerKey={issuerKey} />],
+          [t('console.floating.keys.validFrom'), showDay(issuerKey.validFrom, language)],
+          issuerKey.validUntil !== null && [t('console.floating.keys.validUntil'), showDay(issuerKey.validUntil, language)],
+          [t('console.floating.keys.passes'), issuerKey.passes],
+          issuerKey.withdrawnAt !== null && [t('console.floating.keys.withdrawnAt'), showMoment(issuerKey.withdrawnAt, language)],
+          issuerKey.reason !== '' && [t('console.floating.pass.reason'), issuerKey.reason],
+          issuerKey.withdrawnByName !== '' && [t('console.floating.keys.withdrawnBy'), issuerKey.withdrawnByName],
+        ]}
+      />
+      {withdraws && !withdrawing && (
+        <div className="buttons">
+          <Button danger onClick={() => setWithdrawing(true)}>
+            {t('console.floating.keys.withdraw')}
+          </Button>
+        </div>
+      )}
+      {withdraws && withdrawing && <Withdraw issuerKey={issuerKey} seenFrom={seenFrom} onDone={() => setWithdrawing(false)} />}
+    </>
+  )
+}
+
+/** Says exactly what is refused from then on, and what stays good. */
+function Withdraw({ issuerKey, seenFrom, onDone }: Omit<KeyPaneProps, 'withdraws'> & { onDone: () => void }) {
+  const t = useT()
+  const tell = useUndo()
+  const language = useLanguage()
+  const { organisationId, kid, purpose, name, passes } = issuerKey
+  const [now] = useState(() => new Date().toISOString())
+  const draft = useDraft(`withdraw.${kid}`, { since: now, reason: '' })
+  const withdrawing = useAction(withdrawKey)
+  const { since, reason } = draft.value
+  const when = showMoment(since, language)
+  const step = t('console.floating.keys.withdraw')
+  return (
+    <Form
+      label={step}
+      draft={draft}
+      asks={{
+        since: {
+          type: 'own',
+          label: t('console.floating.keys.since'),
+          hint: t('console.floating.keys.sinceHint'),
+          field: <MomentField value={since} onMoment={(moment) => draft.change({ since: moment })} />,
+        },
+        reason: { type: 'text', label: t('console.floating.keys.reason'), longest: 200 },
+      }}
+      ready={reason.trim() !== ''}
+      action={withdrawing}
+      onSend={(typed) => withdrawing.run({ params: { organisationId: organisationId ?? seenFrom }, body: { purpose, kid, ...typed } })}
+      onDone={() => {
+        tell(t('console.floating.keys.withdrew', { kid }))
+        onDone()
+      }}
+      act={t('console.floating.step.confirm', { step, name: kid })}
+      follows={[
+        ...(purpose === 'ISSUER'
+          ? [
+              t('console.floating.keys.then.refused', { when }),
+              t('console.floating.keys.then.stays', { when, count: passes }),
+              t('console.floating.keys.then.next'),
+            ]
+          : [t('console.floating.keys.then.province', { when, name })]),
+        t('console.floating.keys.then.offline'),
+      ]}
+      sure={t('console.floating.keys.ask', { kid, when })}
+      onLeave={onDone}
+    />
+  )
+}

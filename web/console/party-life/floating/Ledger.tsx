@@ -1,0 +1,200 @@
+/** 年度台账 of one floating member: where they took part, how each duty stands, what was reported; the same for member, home and host. */
+import { LeftOutlined, PrinterOutlined } from '@ant-design/icons'
+import { Button } from 'antd'
+import { Link } from 'wouter'
+import type { z } from 'zod'
+import { getRegistration } from '#contract/party-life/floating'
+import { type Credit as CreditShape, getLedger, putOpinion, type YearLedger } from '#contract/party-life/participations'
+import { showDay, showMoment } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { periodInYear } from '../../../shared/period.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { Why } from '../../ui/list/Why.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { useParticipationColumns } from './Participations.tsx'
+import { firstSide, pathToRegistration, sides } from './sections.ts'
+
+type Year = z.output<typeof YearLedger>
+type Credit = z.output<typeof CreditShape>
+
+const creditTones: Record<Credit['credit'], Tone> = {
+  MET_AT_HOME: 'ok',
+  MET_AT_HOST: 'ok',
+  EXCUSED: 'calm',
+  OPEN: 'wait',
+  NOT_YET: 'calm',
+}
+
+export function Ledger({ organisation, registrationId }: { organisation: Organisation; registrationId: string }) {
+  const t = useT()
+  const address = useAddress()
+  const side = sides.find((each) => each === address.get('side')) ?? firstSide(organisation)
+  const thisYear = useToday().slice(0, 4)
+  const params = { organisationId: organisation.id, registrationId }
+  const registration = useOperation(getRegistration, { params })
+  const firstYear = Number((registration.data?.outOn ?? thisYear).slice(0, 4))
+  const years = Array.from({ length: Math.max(1, Number(thisYear) - firstYear + 1) }, (_, n) => String(Number(thisYear) - n))
+  const year = years.find((each) => each === address.get('year')) ?? thisYear
+  const asked = useOperation(getLedger, { params: { ...params, year } })
+  return (
+    <div className="page stack">
+      <Link className="back" href={pathToRegistration(organisation.id, side, registrationId)}>
+        <LeftOutlined aria-hidden /> {t('console.floating.backToList')}
+      </Link>
+      <div className="toolbar">
+        <Choice
+          aria-label={t('console.floating.took.year')}
+          value={year}
+          options={years}
+          nameOf={(each) => t('console.papers.yearOf', { year: each })}
+          onChoose={(each) => address.set({ year: each })}
+        />
+        <span className="toolbar-end">
+          <Button icon={<PrinterOutlined aria-hidden />} onClick={() => print()}>
+            {t('console.print')}
+          </Button>
+        </span>
+      </div>
+      <Answer asked={asked}>
+        {(ledger) => (
+          <Whole
+            key={ledger.year}
+            organisationId={organisation.id}
+            registrationId={registrationId}
+            ledger={ledger}
+            isHost={registration.data?.may.includes('ASSIGN') ?? false}
+          />
+        )}
+      </Answer>
+    </div>
+  )
+}
+
+interface WholeProps {
+  organisationId: string
+  registrationId: string
+  ledger: Year
+  isHost: boolean
+}
+
+function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const ofCredits = useCreditColumns()
+  const ofParts = useParticipationColumns()
+  return (
+    <article className="sheet card">
+      <h3>{t('console.floating.ledger.title', { name: ledger.name, year: ledger.year })}</h3>
+      <p className="quiet">{t('console.floating.ledger.between', { home: ledger.homeName, host: ledger.hostName || '—' })}</p>
+      <p>{say(ledger.dues)}</p>
+      <section aria-labelledby="credits">
+        <h4 id="credits">{t('console.floating.ledger.credits')}</h4>
+        {ledger.credits.length === 0 ? (
+          <p className="quiet">{t('console.floating.ledger.noCredits')}</p>
+        ) : (
+          [...Map.groupBy(ledger.credits, ({ ruleId }) => ruleId)].map(([ruleId, credits]) => (
+            <section key={ruleId} aria-label={credits[0]?.ruleName ?? ruleId}>
+              <h5>{credits[0]?.ruleName}</h5>
+              <Rows label={credits[0]?.ruleName ?? ruleId} columns={ofCredits} rows={credits} idOf={({ period }) => period} />
+              <Why ruleId={ruleId} />
+            </section>
+          ))
+        )}
+      </section>
+      <section aria-labelledby="took">
+        <h4 id="took">{t('console.floating.ledger.took', { count: ledger.participations.length })}</h4>
+        {ledger.participations.length === 0 ? (
+          <p className="quiet">{t('console.floating.ledger.tookNothing')}</p>
+        ) : (
+          <Rows
+            label={t('console.floating.section.participations')}
+            columns={ofParts.filter(({ key }) => key !== 'name' && key !== 'home')}
+            rows={ledger.participations}
+            idOf={({ id }) => id}
+          />
+        )}
+      </section>
+      <section aria-labelledby="reports">
+        <h4 id="reports">{t('console.floating.ledger.reports')}</h4>
+        {ledger.reports.length === 0 && <p className="quiet">{t('console.floating.ledger.noReports')}</p>}
+        {ledger.reports.map((report) => (
+          <div key={`${report.on}${report.text}`}>
+            <p className="quiet">{showDay(report.on, language)}</p>
+            <p className="prose">{report.text}</p>
+          </div>
+        ))}
+      </section>
+      <section aria-labelledby="opinion">
+        <h4 id="opinion">{t('console.floating.ledger.opinion')}</h4>
+        {ledger.opinion !== null ? (
+          <>
+            <p className="prose">{ledger.opinion.text}</p>
+            <p className="quiet">
+              {ledger.opinion.hostName} · {ledger.opinion.byName} · {showMoment(ledger.opinion.at, language)}
+            </p>
+          </>
+        ) : (
+          !isHost && <p className="quiet">{t('console.floating.ledger.noOpinion')}</p>
+        )}
+        {isHost && <OpinionForm organisationId={organisationId} registrationId={registrationId} ledger={ledger} />}
+      </section>
+    </article>
+  )
+}
+
+function useCreditColumns(): Column<Credit>[] {
+  const t = useT()
+  const say = useSay()
+  return [
+    {
+      key: 'period',
+      title: t('console.floating.ledger.period'),
+      cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodInYear(period, t)),
+    },
+    {
+      key: 'state',
+      title: t('console.floating.state'),
+      cell: ({ credit }) => <Mark tone={creditTones[credit]}>{t(`console.floating.ledger.credit.${credit}`)}</Mark>,
+    },
+    { key: 'because', title: t('console.floating.ledger.because'), cell: ({ sentence }) => say(sentence) },
+  ]
+}
+
+/** The host writes it once a year for the review at home; until the review it may be put right. */
+function OpinionForm({ organisationId, registrationId, ledger }: Omit<WholeProps, 'isHost'>) {
+  const t = useT()
+  const tell = useUndo()
+  const { year, name, homeName, opinion } = ledger
+  const writing = useAction(putOpinion)
+  const draft = useDraft(`float.opinion.${registrationId}.${year}`, { text: opinion?.text ?? '' })
+  return (
+    <Form
+      draft={draft}
+      asks={{
+        text: {
+          type: 'text',
+          label: t('console.floating.ledger.writeOpinion'),
+          hint: t('console.floating.ledger.opinionHint'),
+          wide: true,
+          longest: 1000,
+          lines: 4,
+        },
+      }}
+      ready={draft.value.text.trim() !== '' && draft.changed}
+      action={writing}
+      onSend={(body) => writing.run({ params: { organisationId, registrationId, year: String(year) }, body })}
+      onDone={() => tell(t('console.floating.ledger.opinionSaved', { name }))}
+      act={t('console.floating.ledger.sendOpinion', { home: homeName })}
+    />
+  )
+}

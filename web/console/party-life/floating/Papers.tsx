@@ -1,0 +1,57 @@
+/** Papers of a registration: the paper copy of the pass, the letter for a short absence, the file for a host outside. */
+import { useState } from 'react'
+import { getLetter, printPass } from '#contract/portal/papers'
+import { getExchangeFile } from '#contract/party-life/passes'
+import { isAway } from '#rules'
+import { callForFile } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useFile } from '../../../shared/download.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import type { Registration } from './words.ts'
+
+interface PapersProps {
+  organisationId: string
+  registration: Registration
+}
+
+const papers = ['PASS', 'CERTIFICATE', 'INTRODUCTION'] as const
+type Paper = (typeof papers)[number]
+
+/** Is there such a paper now? What would say nothing is not offered. */
+const isThere: Record<Paper, (registration: Registration) => boolean> = {
+  PASS: ({ pass }) => pass?.state === 'ACTIVE',
+  CERTIFICATE: ({ hasLetter, state }) => hasLetter && isAway(state),
+  INTRODUCTION: () => true,
+}
+
+export function Papers({ organisationId, registration }: PapersProps) {
+  const t = useT()
+  // Printed again from the same page it is the same copy.
+  const [copyId] = useState(newId)
+  const params = { organisationId, registrationId: registration.id }
+  const { take, taking, problem } = useFile((paper: Paper) => {
+    if (paper === 'PASS') return callForFile(printPass, { params: { ...params, copyId } })
+    if (paper === 'INTRODUCTION') return callForFile(getExchangeFile, { params })
+    return callForFile(getLetter, { params })
+  })
+  return (
+    <>
+      {papers
+        .filter((paper) => isThere[paper](registration))
+        .map((paper) => (
+          <li key={paper}>
+            <button type="button" className="link" disabled={taking !== undefined} onClick={() => take(paper)}>
+              {t(`console.floating.paper.${paper}`)}
+            </button>
+            {paper === 'INTRODUCTION' && <p className="quiet">{t('console.floating.exchange.takeNote')}</p>}
+          </li>
+        ))}
+      {problem && (
+        <li>
+          <Refusal problem={problem} />
+        </li>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,221 @@
+/** 参加记录: one row for member, home and host alike; what a member disputes is answered by the host, in sight of all three. */
+import type { z } from 'zod'
+import { segmentKinds } from '#contract/party-life/meetings'
+import {
+  answerDispute,
+  disputeOutcomes,
+  listParticipations,
+  type Participation as Shape,
+  participationStates,
+} from '#contract/party-life/participations'
+import { showDay, showMoment } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { useMay } from '../../ui/permissions.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+
+type Participation = z.output<typeof Shape>
+type Attendance = Participation['attendance']
+
+const attendanceTones: Record<Attendance, Tone> = { PRESENT: 'ok', LEAVE: 'calm', ABSENT: 'wait' }
+/** Years back that may be chosen. */
+const yearsShown = 6
+
+export function Participations({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const thisYear = Number(useToday().slice(0, 4))
+  const years = Array.from({ length: yearsShown }, (_, n) => String(thisYear - n))
+  const filters = useFilters({
+    year: {
+      type: 'one of',
+      label: t('console.floating.took.year'),
+      none: t('console.floating.took.anyYear'),
+      options: years,
+      nameOf: (each) => t('console.papers.yearOf', { year: each }),
+    },
+    disputed: { type: 'yes', is: 'true', label: t('console.floating.took.disputed') },
+  })
+  const { year, disputed } = filters.chosen
+  const asked = useOperation(listParticipations, {
+    params: { organisationId: organisation.id },
+    query: { ...(year ? { year } : {}), ...(disputed ? { disputed } : {}) },
+  })
+  const columns = useParticipationColumns()
+  return (
+    <ListPage
+      label={t('console.floating.section.participations')}
+      filters={filters}
+      asked={asked}
+      empty={t(disputed ? 'console.floating.took.noneDisputed' : year ? 'console.floating.took.noneInYear' : 'console.floating.took.none')}
+      columns={columns}
+      idOf={(row) => row.id}
+      beside={{
+        id: (openId) => {
+          const open = asked.data?.items.find(({ id }) => id === openId)
+          return (
+            open && {
+              title: t('console.floating.took.record'),
+              body: <ParticipationPane organisation={organisation} participation={open} />,
+            }
+          )
+        },
+      }}
+    >
+      <p className="quiet">{t('console.floating.took.note')}</p>
+    </ListPage>
+  )
+}
+
+/** Whether a row is disputed, and whether that is answered. */
+function DisputeMark({ dispute }: Pick<Participation, 'dispute'>) {
+  const t = useT()
+  if (dispute === null) return '—'
+  if (dispute.answer === null) return <Mark tone="late">{t('console.floating.took.open')}</Mark>
+  return <Mark tone="ok">{t(`console.floating.took.outcome.${dispute.answer.outcome}`)}</Mark>
+}
+
+function AttendanceMark({ attendance }: Pick<Participation, 'attendance'>) {
+  const t = useT()
+  return <Mark tone={attendanceTones[attendance]}>{t(participationStates.words[attendance])}</Mark>
+}
+
+/** With what it counts as, where its title does not say so already. */
+function What({ participation: { title, kinds } }: { participation: Participation }) {
+  const t = useT()
+  const names = kinds.map((kind) => t(segmentKinds.words[kind]))
+  return (
+    <>
+      {title} {!names.every((name) => title.includes(name)) && <small>{names.join(' · ')}</small>}
+    </>
+  )
+}
+
+export function useParticipationColumns(): Column<Participation>[] {
+  const t = useT()
+  const language = useLanguage()
+  return [
+    { key: 'on', title: t('console.floating.took.on'), cell: (row) => showDay(row.on, language) },
+    { key: 'name', title: t('console.floating.name'), cell: (row) => <b>{row.name}</b> },
+    { key: 'title', title: t('console.floating.took.what'), cell: (row) => <What participation={row} /> },
+    { key: 'attendance', title: t('console.floating.took.how'), cell: (row) => <AttendanceMark attendance={row.attendance} /> },
+    { key: 'dispute', title: t('console.floating.took.dispute'), cell: (row) => <DisputeMark dispute={row.dispute} /> },
+    { key: 'host', title: t('console.floating.host'), cell: (row) => row.hostName, spare: true },
+    { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName, spare: true },
+  ]
+}
+
+function ParticipationPane({ organisation, participation }: { organisation: Organisation; participation: Participation }) {
+  const t = useT()
+  const language = useLanguage()
+  const may = useMay()
+  const { dispute, hostId, homeId } = participation
+  const answers = may('write:floating') && hostId !== null && (hostId === organisation.id || homeId !== organisation.id)
+  return (
+    <>
+      <p>
+        <b>{participation.name}</b> {participation.title}
+      </p>
+      <Facts
+        facts={[
+          [t('console.floating.took.on'), showDay(participation.on, language)],
+          [t('console.floating.took.kinds'), participation.kinds.map((kind) => t(segmentKinds.words[kind])).join(' · ')],
+          [t('console.floating.took.how'), <AttendanceMark key="how" attendance={participation.attendance} />],
+          [t('console.floating.host'), participation.hostName],
+          [t('console.floating.homeBranch'), participation.homeName],
+          [t('console.floating.took.recordedBy'), participation.recordedByName],
+        ]}
+      />
+      {dispute !== null && (
+        <section className="card late-edge" aria-label={t('console.floating.took.dispute')}>
+          <h3>{t('console.floating.took.saysMember')}</h3>
+          <p className="prose">{dispute.text}</p>
+          <p className="quiet">{showMoment(dispute.at, language)}</p>
+          {dispute.answer !== null && (
+            <>
+              <h3>{t('console.floating.took.answered')}</h3>
+              <p>
+                <DisputeMark dispute={dispute} />
+              </p>
+              <p className="prose">{dispute.answer.text}</p>
+              <p className="quiet">
+                {dispute.answer.byName} · {showMoment(dispute.answer.at, language)}
+              </p>
+            </>
+          )}
+        </section>
+      )}
+      {dispute !== null &&
+        dispute.answer === null &&
+        (answers ? (
+          <AnswerForm organisationId={organisation.id} participation={participation} />
+        ) : (
+          <p className="quiet">{t('console.floating.took.hostAnswers', { host: participation.hostName })}</p>
+        ))}
+    </>
+  )
+}
+
+interface Typed {
+  outcome: (typeof disputeOutcomes)[number] | ''
+  attendance: Attendance | ''
+  text: string
+}
+
+const blank: Typed = { outcome: '', attendance: '', text: '' }
+
+function AnswerForm({ organisationId, participation }: { organisationId: string; participation: Participation }) {
+  const t = useT()
+  const tell = useUndo()
+  const draft = useDraft<Typed>(`float.answer.${participation.id}`, blank)
+  const answering = useAction(answerDispute)
+  const { outcome, attendance, text } = draft.value
+  return (
+    <Form
+      label={t('console.floating.took.answer')}
+      draft={draft}
+      asks={{
+        outcome: {
+          type: 'one of',
+          label: t('console.floating.took.decide'),
+          none: t('console.floating.choose'),
+          options: disputeOutcomes,
+          nameOf: (each) => t(`console.floating.took.decision.${each}`),
+        },
+        attendance: outcome === 'CORRECTED' && {
+          type: 'one of',
+          label: t('console.floating.took.correctTo'),
+          none: t('console.floating.choose'),
+          options: participationStates.filter((each) => each !== participation.attendance),
+          nameOf: (each) => t(participationStates.words[each as Attendance]),
+        },
+        text: {
+          type: 'text',
+          label: t('console.floating.took.text'),
+          hint: t('console.floating.took.textHint'),
+          wide: true,
+          longest: 400,
+          lines: 3,
+        },
+      }}
+      ready={text.trim() !== '' && (outcome === 'STANDS' || (outcome === 'CORRECTED' && attendance !== ''))}
+      action={answering}
+      onSend={() =>
+        answering.run({
+          params: { organisationId, participationId: participation.id },
+          body: { outcome: outcome || 'STANDS', text, attendance: outcome === 'CORRECTED' ? attendance || null : null },
+        })
+      }
+      onDone={() => tell(t('console.floating.took.answerSent', { name: participation.name }))}
+      act={t('console.floating.took.send', { name: participation.name })}
+    />
+  )
+}

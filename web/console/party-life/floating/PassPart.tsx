@@ -1,0 +1,43 @@
+/** 活动证: its state as all three sides see it. What the home committee does with it are steps. */
+import { passStates } from '#contract/party-life/floating'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { passTones, type Registration } from './words.ts'
+
+export function PassPart({ registration: { pass, ownHand } }: { registration: Registration }) {
+  const t = useT()
+  const language = useLanguage()
+  return (
+    <section aria-labelledby="float-pass">
+      <h3 id="float-pass">{t('console.floating.pass.title')}</h3>
+      {ownHand && <p className="note">{t('console.floating.pass.another')}</p>}
+      {pass === null ? (
+        <p className="quiet">{t('console.floating.pass.none')}</p>
+      ) : (
+        <Facts
+          facts={[
+            [
+              t('console.floating.pass.state'),
+              <Mark key="state" tone={passTones[pass.state]}>
+                {t(passStates.words[pass.state])}
+              </Mark>,
+            ],
+            pass.reason !== '' && [t('console.floating.pass.reason'), pass.reason],
+            [t('console.floating.pass.number'), <code key="number">{pass.number}</code>],
+            [t('console.floating.pass.issuer'), pass.issuerName],
+            [t('console.floating.pass.issuedOn'), showDay(pass.issuedOn, language)],
+            [t('console.floating.pass.validUntil'), showDay(pass.validUntil, language)],
+            [
+              t('console.floating.pass.coSigned'),
+              pass.coSignedOn === null
+                ? t('console.floating.pass.notCoSigned')
+                : t('console.floating.pass.coSignedBy', { name: pass.coSignedByName, day: showDay(pass.coSignedOn, language) }),
+            ],
+          ]}
+        />
+      )}
+    </section>
+  )
+}

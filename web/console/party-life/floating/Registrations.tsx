@@ -1,0 +1,123 @@
+/** 名册: who is away and who is here, by state and by the clock that has run out, with one registration opened beside the list. */
+import { FileExcelOutlined } from '@ant-design/icons'
+import { Button } from 'antd'
+import { listFloating } from '#contract/party-life/floating'
+import { getFloatingList } from '#contract/portal/papers'
+import { floatClockRules, floatStates } from '#rules'
+import { callForFile } from '../../../shared/client.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { usePages } from '../../../shared/query.ts'
+import { useFile } from '../../../shared/download.ts'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { isBranch, type Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { AreaField } from './AreaField.tsx'
+import { Chips } from './Chips.tsx'
+import { useRegistrationColumns } from './columns.tsx'
+import { Departure } from './Departure.tsx'
+import { Exchange } from './Exchange.tsx'
+import { RegistrationPane } from './RegistrationPane.tsx'
+import { firstSide, type Side, sides } from './sections.ts'
+import { stateTones, useFloatWords } from './words.ts'
+
+export function Registrations({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const may = useMay()
+  const words = useFloatWords()
+  const organisationId = organisation.id
+  const filters = useFilters({
+    side: {
+      type: 'one of',
+      label: t('console.floating.side'),
+      options: sides,
+      nameOf: (each) => t(`console.floating.sides.${each}`),
+      usual: firstSide(organisation),
+      spread: true,
+      clears: ['state', 'clock', 'id'],
+    },
+    q: { type: 'text', label: t('console.floating.search') },
+    all: { type: 'yes', is: 'yes', label: t('console.floating.closedToo') },
+  })
+  const { address, chosen } = filters
+  const { side, q = '' } = chosen
+  const state = floatStates.find((each) => each === address.get('state'))
+  const clock = floatClockRules.find((each) => each === address.get('clock'))
+  const areaCode = address.get('area')
+  const query = {
+    side,
+    q,
+    ...(state ? { state } : {}),
+    ...(clock ? { clock } : {}),
+    ...(areaCode ? { areaCode } : {}),
+    ...(chosen.all ? { all: 'true' as const } : {}),
+    limit: 100,
+  }
+  const asked = usePages(listFloating, { params: { organisationId }, query })
+  const { counts, late } = asked.data?.pages[0] ?? {}
+  const excel = useFile((of: Side) => callForFile(getFloatingList, { params: { organisationId }, query: { side: of } }))
+  const columns = useRegistrationColumns(side, organisation.children > 0)
+  const filtered = q !== '' || state !== undefined || clock !== undefined || areaCode !== undefined
+  const writes = may('write:floating')
+  const registers = side === 'OUT' && writes && isBranch(organisation)
+  const empty = filtered ? 'noneFound' : side === 'IN' ? 'emptyIn' : registers ? 'emptyBranch' : 'emptyOut'
+  return (
+    <ListPage
+      label={t(`console.floating.listOf.${side}`)}
+      filters={filters}
+      asked={asked}
+      empty={t(`console.floating.${empty}`)}
+      columns={columns}
+      idOf={(row) => row.id}
+      adds={registers && { words: t('console.floating.register'), newId: () => newIdFor('float') }}
+      renderActs={(open) => (
+        <>
+          <AreaField
+            aria-label={t('console.floating.area')}
+            placeholder={t('console.floating.anyArea')}
+            code={areaCode ?? null}
+            onArea={(area) => address.set({ area: area?.code })}
+          />
+          {writes && <Button onClick={() => open('exchange', 'yes')}>{t('console.floating.exchange.open')}</Button>}
+          <Button
+            icon={<FileExcelOutlined aria-hidden />}
+            aria-label={t('console.floating.excel')}
+            title={t('console.floating.excel')}
+            loading={excel.taking !== undefined}
+            onClick={() => excel.take(side)}
+          />
+        </>
+      )}
+      beside={{
+        id: (id, open) => ({
+          title: t('console.floating.record'),
+          body: <RegistrationPane organisation={organisation} registrationId={id} side={side} onGone={() => open()} />,
+        }),
+        new: (id, open) => ({
+          title: t('console.floating.registerTitle', { name: organisation.shortName }),
+          body: (
+            <Departure key={id} organisationId={organisationId} registrationId={id} onDone={(saved) => (saved ? open('id', id) : open())} />
+          ),
+        }),
+        exchange: () => ({ title: t('console.floating.exchange.title'), body: <Exchange organisationId={organisationId} /> }),
+      }}
+    >
+      <Refusal problem={excel.problem} />
+      <Chips
+        label={t('console.floating.byState')}
+        chosen={state}
+        chips={floatStates.map((each) => ({ key: each, name: words.state(each), count: counts?.[each] ?? 0, tone: stateTones[each] }))}
+        onChoose={(each) => address.set({ state: each, id: undefined })}
+      />
+      <Chips
+        label={t('console.floating.byClock')}
+        chosen={clock}
+        chips={floatClockRules.map((each) => ({ key: each, name: words.clock(each), count: late?.[each] ?? 0, tone: 'late' }))}
+        onChoose={(each) => address.set({ clock: each, id: undefined })}
+      />
+      {clock !== undefined && <p className="quiet">{t('console.floating.clockNote')}</p>}
+    </ListPage>
+  )
+}

@@ -1,0 +1,231 @@
+/** What may be done now, one button each; the step chosen asks what the rules say, and says what follows from it before it is taken. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { takeStep } from '#contract/party-life/floating'
+import type { BodyOf } from '#contract/operation'
+import { listChildOrganisations } from '#contract/directory/organisations'
+import { type FloatAction, type FloatField, floatStep, floatSteps, lookingFor, passValidUntil, waysToLook } from '#rules'
+import { newId } from '../../../shared/device.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { issuerOf } from './sections.ts'
+import { destinationOf, type Going, useWhere } from './Where.tsx'
+import { type Registration, useFloatWords } from './words.ts'
+
+/** Is this the one thing that the member waits for? */
+function isNext(action: FloatAction, { state, hasLetter, may }: Registration): boolean {
+  if (action === 'ISSUE') return state === 'REGISTERED_OUT' && !may.includes('CERTIFY')
+  return action === 'CERTIFY' ? !hasLetter : action === 'ASSIGN' && state === 'REPORTED_IN'
+}
+
+interface StepsProps {
+  organisation: Organisation
+  registration: Registration
+  onTaken: (action: FloatAction) => void
+}
+
+export function Steps({ organisation, registration, onTaken }: StepsProps) {
+  const t = useT()
+  const words = useFloatWords()
+  const [action, setAction] = useState<FloatAction | null>(null)
+  const { may, pass } = registration
+  const chosen = action !== null && may.includes(action) ? action : null
+  const nameOf = (each: FloatAction) => (each === 'ISSUE' && pass !== null ? t('console.floating.pass.renew') : words.step(each))
+  if (may.length === 0) return null
+  return (
+    <section aria-label={t('console.floating.mayDo')}>
+      <div className="buttons">
+        {may.map((each) => (
+          <Button
+            key={each}
+            type={chosen === null && isNext(each, registration) ? 'primary' : 'default'}
+            aria-expanded={each === chosen}
+            onClick={() => setAction(each === chosen ? null : each)}
+          >
+            {nameOf(each)}
+          </Button>
+        ))}
+      </div>
+      {chosen !== null && (
+        <StepForm
+          key={chosen}
+          organisation={organisation}
+          registration={registration}
+          action={chosen}
+          name={nameOf(chosen)}
+          onTaken={onTaken}
+          onDone={() => setAction(null)}
+        />
+      )}
+    </section>
+  )
+}
+
+type Sent = BodyOf<typeof takeStep>
+interface Typed extends Going, Pick<Sent, 'branchId' | 'groupId' | 'how' | 'note'> {
+  stepId: string
+  on: string | null
+}
+
+const hows = ['TALK', ...lookingFor.map(({ kind }) => kind)] as const
+
+interface StepFormProps extends StepsProps {
+  action: FloatAction
+  /** As the button says it. */
+  name: string
+  onDone: () => void
+}
+
+function StepForm({ organisation, registration, action, name: step, onTaken, onDone }: StepFormProps) {
+  const t = useT()
+  const tell = useUndo()
+  const words = useFloatWords()
+  const today = useToday()
+  const { id, name, county, destination } = registration
+  const [blank] = useState<Typed>(() => ({
+    stepId: newId(),
+    on: today,
+    branchId: null,
+    groupId: null,
+    area: null,
+    place: '',
+    unit: '',
+    fixed: destination.fixed,
+    how: null,
+    note: '',
+  }))
+  const draft = useDraft<Typed>(`float.${id}.${action}`, blank)
+  const taking = useAction(takeStep)
+  const where = useWhere(draft)
+  const { value: typed, change } = draft
+  const { branchId } = typed
+  const groups = useGroups(branchId)
+  const { asks = {}, final, by } = floatSteps[action]
+  const given: Record<FloatField, unknown> = { branchId, destination: typed.area, how: typed.how, note: typed.note.trim() }
+  const ready = typed.on !== null && Object.entries(asks).every(([field, said]) => said === true || Boolean(given[field as FloatField]))
+
+  return (
+    <Form
+      label={step}
+      draft={draft}
+      asks={{
+        branchId: asks.branchId !== undefined && {
+          type: 'own',
+          label: t('console.floating.step.branch'),
+          hint: t('console.floating.step.branchHint'),
+          wide: true,
+          field: <OrganisationField value={branchId} onOrganisation={(next) => change({ branchId: next, groupId: null })} />,
+        },
+        groupId: groups.length > 0 && {
+          type: 'one of',
+          label: t('console.floating.step.group'),
+          none: t('console.floating.step.noGroup'),
+          options: groups.map((group) => group.id),
+          nameOf: (each) => groups.find((group) => group.id === each)?.shortName ?? '',
+          also: (groupId) => ({ groupId: groupId || null }),
+        },
+        ...(asks.destination !== undefined && where),
+        how: asks.how !== undefined && {
+          type: 'one of',
+          label: t('console.floating.step.how'),
+          hint: t('console.floating.step.howHint'),
+          wide: true,
+          none: t('console.floating.choose'),
+          options: hows,
+          nameOf: (each) => words.how(each),
+        },
+        on: { type: 'day', label: t(`console.floating.step.on.${action}`) },
+        note: asks.note !== undefined && {
+          type: 'text',
+          label: t(`console.floating.step.note.${action}`),
+          hint: t(`console.floating.step.noteHint.${action}`, { least: waysToLook({ on: today, at: county }) }),
+          wide: true,
+          longest: 1000,
+          lines: 2,
+        },
+      }}
+      ready={ready}
+      action={taking}
+      onSend={({ stepId, on, groupId, how, note, ...going }) =>
+        taking.run({
+          params: { organisationId: by.includes('HOME_COMMITTEE') ? issuerOf(organisation) : organisation.id, registrationId: id, stepId },
+          body: { action, on: on ?? today, branchId, groupId, destination: destinationOf(going), how: how || null, note },
+        })
+      }
+      onDone={() => {
+        tell(t('console.floating.step.done', { step, name }))
+        onDone()
+        onTaken(action)
+      }}
+      act={t('console.floating.step.confirm', { step, name })}
+      follows={useFollows(registration, action, typed)}
+      sure={final && t(`console.floating.step.ask.${action}`, { name })}
+      onLeave={onDone}
+    >
+      {action === 'LOSE' && <Tried registration={registration} />}
+    </Form>
+  )
+}
+
+/** Groups of the branch that was chosen. */
+function useGroups(branchId: string | null) {
+  const below = useOperation(
+    listChildOrganisations,
+    { params: { organisationId: branchId ?? '' }, query: {} },
+    { enabled: branchId !== null },
+  )
+  return (below.data?.items ?? []).filter(({ kind }) => kind === 'GROUP')
+}
+
+/** Every way of looking for somebody, and the last day it was tried. */
+function Tried({ registration: { entries } }: { registration: Registration }) {
+  const t = useT()
+  const language = useLanguage()
+  const words = useFloatWords()
+  return (
+    <div>
+      <p className="label quiet">{t('console.floating.step.tried')}</p>
+      <ul>
+        {lookingFor.map(({ kind }) => {
+          const last = entries.find((entry) => entry.action === 'CONTACT' && entry.how === kind)
+          return (
+            <li key={kind}>
+              {words.how(kind)}
+              {' — '}
+              {last === undefined ? t('console.floating.step.notTried') : showDay(last.on, language)}
+            </li>
+          )
+        })}
+      </ul>
+    </div>
+  )
+}
+
+/** What follows from the step, in words, before it is taken. */
+function useFollows(registration: Registration, action: FloatAction, { area, on }: Typed): (string | false)[] {
+  const t = useT()
+  const words = useFloatWords()
+  const language = useLanguage()
+  const { by, leavesHost } = floatSteps[action]
+  const { county, pass, homeName, branchName, hostName } = registration
+  const move = floatStep({ state: registration.state, passState: pass?.state ?? null }, action, by)
+  if (move === undefined) return []
+  const [from, to] = [words.state(registration.state), words.state(move.state)]
+  const host = branchName || hostName
+  const until = on === null ? '' : showDay(passValidUntil(on, county), language)
+  return [
+    from === to ? t('console.floating.follows.stays', { state: to }) : t('console.floating.follows.state', { from, to }),
+    t(`console.floating.follows.${action}`, { home: homeName, place: area?.name || t('console.floating.follows.there'), until }),
+    action === 'ISSUE' && pass !== null && t('console.floating.pass.beforeEnds'),
+    move.pass !== null && t(`console.floating.follows.pass.${move.pass}`),
+    move.pass !== null && t('console.floating.pass.offline'),
+    leavesHost === true && host !== '' && t('console.floating.follows.leavesHost', { host }),
+  ]
+}

@@ -1,0 +1,148 @@
+/** 报到地点: where floating members are welcome here, as 找组织 shows it to everybody. */
+import { useState } from 'react'
+import type { z } from 'zod'
+import { type HostPlace, listHosts, putHostPlace } from '#contract/party-life/hosts'
+import { call } from '../../../shared/client.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useUndo } from '../../ui/undo.tsx'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+
+type Place = z.output<typeof HostPlace>
+
+export function Welcome({ organisation }: { organisation: Organisation }) {
+  const asked = useOperation(listHosts, { query: { areaCode: organisation.county } })
+  return (
+    <div className="page">
+      <Answer asked={asked}>
+        {({ items }) => (
+          <Published
+            key={organisation.id}
+            organisation={organisation}
+            place={items.find(({ organisationId }) => organisationId === organisation.id)}
+          />
+        )}
+      </Answer>
+    </div>
+  )
+}
+
+const typedOf = (place: Place | undefined) => ({
+  address: place?.address ?? '',
+  hours: place?.hours ?? '',
+  languages: place?.languages.join('、') ?? '',
+  route: place?.route ?? '',
+  phone: place?.phone ?? '',
+  takesIn: place?.takesIn ?? true,
+  version: place?.version ?? 0,
+})
+
+/** As people write them in a line. */
+const listed = /[、,，;；\s]+/
+
+function Published({ organisation, place }: { organisation: Organisation; place: Place | undefined }) {
+  const t = useT()
+  const tell = useUndo()
+  const [kept, setKept] = useState<Place | undefined>(place)
+  const publishing = useAction(putHostPlace)
+  const draft = useDraft(`float.where.${organisation.id}`, typedOf(kept))
+  const { address, hours } = draft.value
+
+  /** Somebody else has changed it since. */
+  async function readAgain() {
+    const { items } = await call(listHosts, { query: { areaCode: organisation.county } })
+    const now = items.find(({ organisationId }) => organisationId === organisation.id)
+    setKept(now)
+    return typedOf(now)
+  }
+
+  return (
+    <div className="columns">
+      <section className="card" aria-labelledby="where">
+        <h3 id="where">{t('console.floating.where.title')}</h3>
+        <p className="quiet">{t('console.floating.where.note')}</p>
+        <Form
+          label={t('console.floating.where.title')}
+          draft={draft}
+          asks={{
+            address: { type: 'text', label: t('console.floating.where.address'), longest: 120, wide: true },
+            hours: {
+              type: 'text',
+              label: t('console.floating.where.hours'),
+              hint: t('console.floating.where.hoursHint'),
+              longest: 80,
+              wide: true,
+            },
+            languages: {
+              type: 'text',
+              label: t('console.floating.where.languages'),
+              hint: t('console.floating.where.languagesHint'),
+              longest: 200,
+              wide: true,
+            },
+            route: {
+              type: 'text',
+              label: t('console.floating.where.route'),
+              hint: t('console.floating.where.routeHint'),
+              longest: 200,
+              lines: 2,
+              wide: true,
+            },
+            phone: { type: 'text', label: t('console.floating.where.phone'), longest: 30, wide: true },
+            takesIn: { type: 'yes/no', label: t('console.floating.where.takesIn') },
+          }}
+          ready={address.trim() !== '' && hours.trim() !== '' && (kept === undefined || draft.changed)}
+          action={publishing}
+          onSend={({ languages, ...typed }) =>
+            publishing.run({
+              params: { organisationId: organisation.id },
+              body: { ...typed, languages: languages.split(listed).filter(Boolean) },
+            })
+          }
+          readAgain={readAgain}
+          onDone={(published) => {
+            setKept(published)
+            tell(t('console.floating.where.saved'))
+          }}
+          act={t('console.floating.where.publish')}
+        />
+      </section>
+      <section className="card" aria-labelledby="shown">
+        <h3 id="shown">{t('console.floating.where.shown')}</h3>
+        {kept === undefined ? (
+          <p className="quiet">{t('console.floating.where.none')}</p>
+        ) : (
+          <>
+            <p>
+              <Mark tone={kept.takesIn ? 'ok' : 'calm'}>
+                {t(kept.takesIn ? 'console.floating.where.takes' : 'console.floating.where.takesNot')}
+              </Mark>
+            </p>
+            <Facts
+              facts={[
+                [t('console.floating.where.name'), kept.organisationName],
+                [t('console.floating.where.area'), kept.areaName],
+                [t('console.floating.where.address'), kept.address],
+                [t('console.floating.where.hours'), kept.hours],
+                [t('console.floating.where.languages'), kept.languages.join('、')],
+                [t('console.floating.where.route'), kept.route],
+                [t('console.floating.where.phone'), kept.phone],
+                [
+                  t('console.floating.where.activities'),
+                  kept.activities.length === 0
+                    ? t('console.floating.where.noActivities')
+                    : kept.activities.map(({ title }) => title).join('、'),
+                ],
+              ]}
+            />
+          </>
+        )}
+      </section>
+    </div>
+  )
+}

@@ -1,0 +1,32 @@
+/** Where somebody goes: the questions of a destination, in a registration and in the steps that ask for one. */
+import { useT } from '../../../shared/i18n.ts'
+import type { Draft } from '../../ui/field/draft.ts'
+import type { Questions } from '../../../shared/questions.ts'
+import { AreaField, type Area } from './AreaField.tsx'
+
+/** A destination while it is typed. */
+export interface Going {
+  area: Area | null
+  place: string
+  unit: string
+  fixed: boolean
+}
+
+export const destinationOf = ({ area, place, unit, fixed }: Going) => (area === null ? null : { areaCode: area.code, place, unit, fixed })
+
+export function useWhere({ value: { area }, change }: Pick<Draft<Going>, 'value' | 'change'>): Questions<Going> {
+  const t = useT()
+  return {
+    area: {
+      type: 'own',
+      label: t('console.floating.whereTo'),
+      hint: t('console.floating.whereHint'),
+      wide: true,
+      sentAs: 'destination.areaCode',
+      field: <AreaField code={area?.code ?? null} name={area?.name ?? ''} onArea={(next) => change({ area: next })} />,
+    },
+    place: { type: 'text', label: t('console.floating.place'), longest: 120, sentAs: 'destination.place' },
+    unit: { type: 'text', label: t('console.floating.unit'), longest: 80, sentAs: 'destination.unit' },
+    fixed: { type: 'yes/no', label: t('console.floating.fixedQuestion') },
+  }
+}

@@ -1,0 +1,74 @@
+import { Button, Input } from 'antd'
+import { useT } from '../../../../shared/i18n.ts'
+import { newItem, type Recording } from '../../../../shared/party-life/meetings/record.ts'
+import { LongText } from '../../../ui/field/LongText.tsx'
+import { useUndo } from '../../../ui/undo.tsx'
+import { useRoll } from './roll.tsx'
+import { VoteFields } from './VoteFields.tsx'
+
+/** Item by item: what was said, and what was decided with which votes. */
+export function AgendaMinutes({ recording }: { recording: Recording }) {
+  const t = useT()
+  const say = useUndo()
+  const { gathering, record, change, items, votes, wrong } = recording
+  const { agenda, speeches } = record
+  const { rows } = useRoll(gathering)
+  const called = { ...gathering, roster: rows }
+  return (
+    <div className="agenda-minutes stack">
+      {agenda.map((item, at) => (
+        <section key={item.id} aria-label={t('console.agenda.item', { number: at + 1 })}>
+          <div className="line">
+            <span className="number">{at + 1}</span>
+            <Input
+              aria-label={t('console.agenda.item', { number: at + 1 })}
+              aria-invalid={wrong(`agenda.${at}`) !== undefined}
+              value={item.title}
+              maxLength={120}
+              onChange={(event) => items.set(item, { title: event.target.value })}
+            />
+            <Button
+              aria-label={t('console.removeNamed', { name: item.title })}
+              onClick={() => {
+                items.remove(item)
+                say(t('console.agenda.removed'), () => change({ agenda, speeches, votes: record.votes }))
+              }}
+            >
+              {t('console.remove')}
+            </Button>
+          </div>
+          <LongText
+            aria-label={t('console.agenda.note', { number: at + 1 })}
+            placeholder={t('console.agenda.notePlaceholder')}
+            lines={2}
+            value={item.note}
+            maxLength={4000}
+            onText={(note) => items.set(item, { note })}
+          />
+          {record.votes.map(
+            (vote, n) =>
+              vote.itemId === item.id && (
+                <VoteFields
+                  key={vote.key}
+                  gathering={called}
+                  vote={vote}
+                  wrong={(name) => wrong(`resolutions.${n}.${name}`)}
+                  onChange={(part) => votes.set(vote, part)}
+                  onRemove={() => {
+                    votes.remove(vote)
+                    say(t('console.resolution.removed'), () => change({ votes: record.votes }))
+                  }}
+                />
+              ),
+          )}
+          <button type="button" className="link" onClick={() => votes.begin(item.id, item.title)}>
+            {t('console.resolution.add')}
+          </button>
+        </section>
+      ))}
+      <Button type="dashed" onClick={() => items.add(newItem())}>
+        {t('console.agenda.add')}
+      </Button>
+    </div>
+  )
+}

@@ -1,0 +1,37 @@
+import type { ReactNode } from 'react'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+
+/** Corrections of these stand beside the very text. */
+const beside = ['title', 'place', 'minutes']
+
+/** A part of the record with the corrections made to it: old text struck through, who, when and why. Without a field: all that stand nowhere else. */
+export function Amended({ gathering, field, children }: { gathering: Gathering; field?: string; children?: ReactNode }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const amendments = gathering.amendments.filter((amendment) =>
+    field === undefined ? !beside.includes(amendment.field) : amendment.field === field,
+  )
+  if (amendments.length === 0) return <>{children}</>
+  return (
+    <div className="columns uneven">
+      <div>{children}</div>
+      <ul className="amendments follows" aria-label={t('console.amend.list')}>
+        {amendments.map((amendment) => (
+          <li key={amendment.id}>
+            <p className="prose">
+              {field === undefined && <b>{say(amendment.words.what)} </b>}
+              <del>{say(amendment.words.old)}</del>
+              <ins>{say(amendment.words.new)}</ins>
+            </p>
+            <p className="quiet">
+              {t('console.amend.by', { name: amendment.byName, at: showMoment(amendment.at, language), reason: amendment.reason })}
+            </p>
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}

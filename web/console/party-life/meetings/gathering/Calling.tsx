@@ -1,0 +1,42 @@
+import { Button } from 'antd'
+import type { FormEvent } from 'react'
+import { type Call, useCalling } from '../../../../shared/party-life/meetings/calling.ts'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { Asked } from '../../../ui/field/Form.tsx'
+import { useUndo } from '../../../ui/undo.tsx'
+
+interface CallingProps {
+  what: Call
+  gathering: Gathering
+  onDone: () => void
+}
+
+/** With the reason that others are told. */
+export function Calling({ what, gathering, onDone }: CallingProps) {
+  const t = useT()
+  const say = useUndo()
+  const { title, consequence, act, danger, asks, answers, isSame, send, busy, problem } = useCalling(gathering, what)
+
+  async function submit(event: FormEvent) {
+    event.preventDefault()
+    await send()
+    say(t(`console.steps.${what}Done`))
+    onDone()
+  }
+
+  return (
+    <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
+      <p>{consequence}</p>
+      <Asked {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />
+      <Refusal problem={problem} except={['body.']} />
+      <div className="buttons">
+        <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={answers.value.reason.trim() === '' || isSame}>
+          {act}
+        </Button>
+        <Button onClick={onDone}>{t('console.back')}</Button>
+      </div>
+    </form>
+  )
+}

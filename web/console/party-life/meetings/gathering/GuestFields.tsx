@@ -1,0 +1,55 @@
+import { Button, Input } from 'antd'
+import { capacities } from '#contract/party-life/meetings'
+import { useT } from '../../../../shared/i18n.ts'
+import { type Planned, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
+import { Asked } from '../../../ui/field/Form.tsx'
+
+interface GuestFieldsProps {
+  branchId: string
+  guests: Planned['guests']
+  onGuests: (guests: Planned['guests']) => void
+}
+
+/** Whom else to invite. */
+export function GuestFields({ branchId, guests, onGuests }: GuestFieldsProps) {
+  const t = useT()
+  const { remove, addObserver, asks, value, change } = useGuests(branchId, guests, onGuests)
+  const observer = (
+    <Input
+      value={value.observer}
+      maxLength={asks.observer.longest}
+      onChange={(event) => change({ observer: event.target.value })}
+      onPressEnter={(event) => {
+        event.preventDefault()
+        addObserver?.()
+      }}
+      suffix={
+        <Button size="small" type="text" disabled={addObserver === undefined} onClick={addObserver}>
+          {t('shared.guests.add')}
+        </Button>
+      }
+    />
+  )
+  return (
+    <>
+      <Asked
+        asks={{ ...asks, observer: { ...asks.observer, type: 'own', field: observer } }}
+        value={value}
+        change={change}
+        wrong={() => undefined}
+      />
+      {guests.length > 0 && (
+        <ul className="chips" data-wide="" aria-label={t('shared.guests.title')}>
+          {guests.map((guest) => (
+            <li key={guest.id}>
+              {guest.name} · {t(capacities.words[guest.capacity])}
+              <button type="button" aria-label={t('shared.guests.remove', { name: guest.name })} onClick={() => remove(guest)}>
+                ×
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  )
+}

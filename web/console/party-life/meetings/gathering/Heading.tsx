@@ -1,0 +1,50 @@
+import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useVerdict, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
+import { stateTones } from '../gatherings/rows.ts'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { useRoll } from './roll.tsx'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+
+/** What it is, how far it has come, and the arithmetic of who is there, as it changes. */
+export function Heading({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const look = useVerdict()
+  const { rows, waiting } = useRoll(gathering)
+  const expected = rows.filter((row) => row.expected)
+  const present = expected.filter((row) => row.state.startsWith('PRESENT'))
+  const verdicts = verdictsToShow(gathering)
+  return (
+    <header className="gathering-head">
+      <div>
+        <h2>{gathering.title}</h2>
+        <Mark tone={stateTones[gathering.state]}>{t(gatheringStates.words[gathering.state])}</Mark>
+        {gathering.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
+      </div>
+      <p className="quiet">
+        {gathering.organisationName} · {showMoment(gathering.actualStart ?? gathering.plannedStart, language)}
+        {gathering.place !== '' && ` · ${gathering.place}`} · {t(gatheringModes.words[gathering.mode])}
+      </p>
+      {rows.length > 0 && (
+        <div className="arithmetic" role="status" aria-busy={waiting > 0}>
+          <p className="heads">{t('console.gathering.headsOf', { present: present.length, expected: expected.length })}</p>
+          {verdicts.length > 0 && (
+            <ul>
+              {verdicts.map((verdict) => (
+                <li key={verdict.segmentId}>
+                  <Mark tone={look(verdict).tone}>
+                    {t(segmentKinds.words[verdict.kind])} {look(verdict).word}
+                  </Mark>
+                  <span>{say(verdict.sentence)}</span>
+                </li>
+              ))}
+            </ul>
+          )}
+        </div>
+      )}
+    </header>
+  )
+}

@@ -1,0 +1,42 @@
+import { Button } from 'antd'
+import { useContributions } from '../../../../shared/party-life/meetings/contributions.ts'
+import { showMoment } from '../../../../shared/dates.ts'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { Voice } from '../../../../shared/party-life/meetings/Voice.tsx'
+import { Refusal } from '../../../ui/field/Field.tsx'
+
+/** What members said from the way, and whether it counts as present online. */
+export function Heard({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const language = useLanguage()
+  const { contributions, busy, problem } = useContributions(gathering)
+  if (contributions.length === 0) return null
+  return (
+    <section aria-labelledby="heard">
+      <h3 id="heard">{t('shared.way.title')}</h3>
+      <Refusal problem={problem} />
+      <ul>
+        {contributions.map(({ id, name, text, voice, deviceAt, decided, choices }) => (
+          <li key={id}>
+            <p>
+              <b>{name}</b> <span className="quiet">{showMoment(deviceAt, language)}</span>
+            </p>
+            {text !== '' && <p className="prose">{text}</p>}
+            {voice && <Voice of={voice} name={name} />}
+            <p className="quiet">{decided}</p>
+            {choices.length > 0 && (
+              <div className="buttons">
+                {choices.map(({ word, choose }) => (
+                  <Button key={word} size="small" disabled={busy} onClick={choose}>
+                    {word}
+                  </Button>
+                ))}
+              </div>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}

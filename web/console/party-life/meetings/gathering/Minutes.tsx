@@ -1,0 +1,136 @@
+/** 记录: item by item what was said and decided. Kept in this tab while it is typed; Ctrl-S saves it to the platform. */
+import { Button } from 'antd'
+import { useEffect, useRef } from 'react'
+import { ballots, resolutionKinds } from '#contract/party-life/meetings'
+import { same } from '#contract/portal/merge'
+import { putRecord } from '#contract/party-life/record'
+import { proposedEnd } from '#rules'
+import { type Gathering, useReadAgain, useStep } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useT, word } from '../../../../shared/i18n.ts'
+import { type Recorded, useOnRecord, useRecording, writtenOn } from '../../../../shared/party-life/meetings/record.ts'
+import { useDraft } from '../../../ui/field/draft.ts'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { useSaveKey } from '../../../ui/field/first.ts'
+import { Asked } from '../../../ui/field/Form.tsx'
+import { useUndo } from '../../../ui/undo.tsx'
+import { AgendaMinutes } from './AgendaMinutes.tsx'
+import { Files } from '../../../ui/field/Files.tsx'
+import { Speeches } from './Speeches.tsx'
+import { type Lines, Stale } from './Stale.tsx'
+
+const endOf = ({ actualStart, plannedStart, plannedEnd }: Gathering, now: string) =>
+  proposedEnd(actualStart ?? plannedStart, plannedEnd, now)
+
+export function Minutes({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useUndo()
+  const form = useRef<HTMLFormElement>(null)
+  const onRecord = useOnRecord(gathering, endOf)
+  const draft = useDraft<Recorded>(`record.${gathering.id}`, onRecord)
+  const putting = useStep(gathering)
+  const readAgain = useReadAgain()
+  const { problem } = putting
+  const recording = useRecording(gathering, draft, problem)
+  const { record, change, asks, wrong, isOvertaken } = recording
+  useEffect(() => {
+    if (problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+  }, [problem])
+
+  async function save() {
+    if (form.current?.reportValidity() === false) return
+    const now = await readAgain(gathering)
+    if (!same(record.upon, writtenOn(now))) return
+    await putting.run(putRecord, { body: recording.body(now) })
+    draft.clear()
+    say(t('console.minutes.saved'))
+  }
+
+  useSaveKey(form, () => void save().catch(() => {}))
+
+  function drop() {
+    draft.clear()
+    say(t('console.draft.dropped'), () => draft.set(record))
+  }
+
+  return (
+    <form ref={form} className="minutes" noValidate onSubmit={(event) => event.preventDefault()} aria-label={t('console.minutes.title')}>
+      <header>
+        <h3>{t('console.minutes.title')}</h3>
+      </header>
+      {isOvertaken && (
+        <Stale
+          mine={linesOf(record, gathering)}
+          theirs={linesOf(onRecord, gathering)}
+          onKeepMine={recording.keepMine}
+          onTake={() => draft.clear()}
+        />
+      )}
+      <fieldset>
+        <Asked asks={asks} value={record} change={change} wrong={wrong} />
+      </fieldset>
+      <AgendaMinutes recording={recording} />
+      <Speeches recording={recording} />
+      <Asked
+        asks={{
+          minutes: {
+            type: 'text',
+            label: t('console.minutes.text'),
+            hint: t('console.minutes.textHint'),
+            longest: 50_000,
+            lines: 4,
+            wide: true,
+          },
+        }}
+        value={record}
+        change={change}
+        wrong={wrong}
+      />
+      <Files title={t('console.files.title')} files={record.files} onFiles={(files) => change({ files })} />
+      <Refusal problem={problem} except={['body.']} />
+      <div className="buttons sticky">
+        <Button
+          type={draft.changed || gathering.state === 'IN_PROGRESS' ? 'primary' : 'default'}
+          loading={putting.busy}
+          disabled={isOvertaken}
+          onClick={() => void save().catch(() => {})}
+        >
+          {t('console.minutes.save')} <kbd>Ctrl S</kbd>
+        </Button>
+        <span className="quiet" role="status">
+          {draft.changed
+            ? t('console.draft.kept')
+            : gathering.state === 'DRAFT_MINUTES'
+              ? t('console.minutes.savedBy', { name: gathering.recorderName })
+              : t('console.sign.note')}
+        </span>
+        {draft.changed && (
+          <button type="button" className="link" onClick={drop}>
+            {t('console.draft.drop')}
+          </button>
+        )}
+      </div>
+    </form>
+  )
+}
+
+/** The record in words, to compare. */
+function linesOf(record: Recorded, { roster }: Gathering): Lines<Recorded['upon']> {
+  const { day, from, until, hostId, agenda, speeches, minutes, votes, files, lateReason } = record
+  const nameOf = (id: string) => roster.find(({ memberId }) => memberId === id)?.name ?? ''
+  return {
+    actualStart: `${day} ${from}`,
+    actualEnd: until,
+    hostId: nameOf(hostId),
+    agenda: agenda.map((item) => `${item.title}\n${item.note}`).join('\n\n'),
+    speeches: speeches.map(({ memberId, gist }) => `${nameOf(memberId)} ${gist}`).join('\n'),
+    minutes,
+    resolutions: votes
+      .map(({ title, kind, ballot, agree, against, abstain, writtenOpinions, papers }) => {
+        const counts = [agree, against, abstain, writtenOpinions, ...Object.values(papers ?? {})]
+        return [title, word(resolutionKinds.words[kind]), word(ballots.words[ballot]), counts.join('/')].join(' · ')
+      })
+      .join('\n'),
+    fileIds: files.map(({ name }) => name).join('\n'),
+    lateReason,
+  }
+}

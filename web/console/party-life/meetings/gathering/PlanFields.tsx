@@ -1,0 +1,64 @@
+import { Link } from 'wouter'
+import { segmentKinds } from '#contract/party-life/meetings'
+import { getOrganisation } from '#contract/directory/organisations'
+import { useT } from '../../../../shared/i18n.ts'
+import type { Planned, Planning } from '../../../../shared/party-life/meetings/plan.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { Asked } from '../../../ui/field/Form.tsx'
+import { PersonField } from '../../../ui/field/PersonField.tsx'
+import { SomeOf } from '../../../ui/field/SomeOf.tsx'
+import { pathTo } from '../../../ui/address.ts'
+import { useMay } from '../../../ui/permissions.ts'
+import { isBranch } from '../../../directory/organisations/organisation/organisation.ts'
+import { GuestFields } from './GuestFields.tsx'
+
+interface PlanFieldsProps {
+  branchId: string
+  planning: Planning
+  change: (part: Partial<Planned>) => void
+}
+
+export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
+  const t = useT()
+  const may = useMay()
+  const organisation = useOperation(getOrganisation, { params: { organisationId: branchId }, query: {} }).data
+  const { plan, kinds, asks, wrong } = planning
+  return (
+    <fieldset>
+      <SomeOf
+        label={t('console.gathering.kinds')}
+        hint={t(planning.aboveBranches ? 'console.plan.ofCommittee' : 'console.plan.kindsHint')}
+        wrong={wrong('segments')}
+        chosen={kinds}
+        options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
+        onChange={planning.choose}
+      />
+      {planning.hasNone && organisation !== undefined && isBranch(organisation) && may('write:member') && (
+        <p className="hint" data-wide="">
+          {t('shared.groups.before')} <Link href={`${pathTo(branchId, 'members')}?groups=1`}>{t('shared.groups.add')}</Link>
+        </p>
+      )}
+      <Asked
+        asks={{
+          ...asks,
+          from: { ...asks.from, label: t('console.gathering.at') },
+          hostId: {
+            type: 'own',
+            label: t('shared.record.host'),
+            field: (
+              <PersonField
+                organisationId={branchId}
+                value={plan.hostId === '' ? null : { id: plan.hostId, name: plan.hostName }}
+                onPerson={(person) => change({ hostId: person?.id ?? '', hostName: person?.name ?? '' })}
+              />
+            ),
+          },
+        }}
+        value={plan}
+        change={change}
+        wrong={wrong}
+      />
+      <GuestFields branchId={branchId} guests={plan.guests} onGuests={(guests) => change({ guests })} />
+    </fieldset>
+  )
+}

@@ -1,0 +1,131 @@
+/** The record as a sheet to read and to print on A4: who came, what was said, what was decided, and every later correction beside the text. */
+import { attendanceStates, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
+import { showMoment, showTime } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { Papers } from '../../../../shared/Papers.tsx'
+import { usePutOff } from '../../../../shared/party-life/meetings/postponement.ts'
+import { Names } from '../../../../shared/party-life/meetings/rollParts.tsx'
+import { Facts } from '../../../ui/list/Facts.tsx'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { Amended } from './Amended.tsx'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+
+export function RecordSheet({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const language = useLanguage()
+  const names = (states: string[]) => {
+    const rows = gathering.roster.filter((row) => states.includes(row.state))
+    const named = rows.map((row) => (row.leaveReason === null ? row.name : `${row.name}（${t(leaveReasons.words[row.leaveReason])}）`))
+    return named.length > 0 && <Names names={named} />
+  }
+  const { actualStart, actualEnd } = gathering
+  const putOff = usePutOff(gathering)
+  return (
+    <article className="sheet card" aria-label={t('console.sheet.title')}>
+      {gathering.altered && (
+        <p className="refusal" role="alert">
+          {t('shared.altered')}
+        </p>
+      )}
+      <Amended gathering={gathering} field="title">
+        <h3 className="title">{gathering.title}</h3>
+      </Amended>
+      <Amended gathering={gathering} field="place">
+        <Facts
+          facts={[
+            [t('console.gathering.kinds'), gathering.segments.map(({ kind }) => t(segmentKinds.words[kind])).join('、')],
+            [
+              t('console.gathering.at'),
+              actualStart === null
+                ? showMoment(gathering.plannedStart, language)
+                : `${showMoment(actualStart, language)}${actualEnd === null ? '' : ` – ${showTime(actualEnd, language)}`}`,
+            ],
+            [t('console.gathering.place'), gathering.place],
+            [t('console.plan.host'), gathering.hostName],
+            [t('shared.record.recorder'), gathering.recorderName],
+            [t('shared.record.confirmer'), gathering.confirmedByName],
+            gathering.lateReason !== '' && [t('shared.record.lateReason'), gathering.lateReason],
+            gathering.cancelReason !== '' && [t('console.sheet.cancelReason'), gathering.cancelReason],
+            gathering.putOff !== null && [t('shared.putOff'), putOff],
+            [t(attendanceStates.words.PRESENT_ONSITE), names(['PRESENT_ONSITE'])],
+            [t(attendanceStates.words.PRESENT_ONLINE), names(['PRESENT_ONLINE'])],
+            [t(attendanceStates.words.LEAVE), names(['LEAVE'])],
+            [t(attendanceStates.words.EXCUSED_LONG_TERM), names(['EXCUSED_LONG_TERM'])],
+            [t(attendanceStates.words.ABSENT), names(['ABSENT', 'EXPECTED'])],
+          ]}
+        />
+      </Amended>
+      <Amended gathering={gathering} />
+      <Agenda gathering={gathering} />
+      {gathering.speeches.length > 0 && (
+        <section>
+          <h4>{t('console.speech.title')}</h4>
+          {gathering.speeches.map((speech) => (
+            <p className="prose" key={`${speech.memberId}${speech.gist}`}>
+              {speech.proposal && <span className="tag">{t('console.speech.proposal')}</span>}{' '}
+              <b>{gathering.roster.find((row) => row.memberId === speech.memberId)?.name}</b> {speech.gist}
+            </p>
+          ))}
+        </section>
+      )}
+      <Amended gathering={gathering} field="minutes">
+        {gathering.minutes !== '' && (
+          <section>
+            <h4>{t('console.minutes.text')}</h4>
+            <p className="prose">{gathering.minutes}</p>
+          </section>
+        )}
+      </Amended>
+      <Papers gathering={gathering} />
+      {gathering.signatures.length > 0 && (
+        <section>
+          <h4>{t('console.sign.title')}</h4>
+          <Facts
+            facts={gathering.signatures.map(({ as, name, at }) => [
+              t(as === 'HOST' ? 'console.plan.host' : 'shared.record.recorder'),
+              `${name} · ${showMoment(at, language)}`,
+            ])}
+          />
+        </section>
+      )}
+      {gathering.digest !== null && (
+        <p className="quiet">
+          {t('console.sheet.digest')} <code>{gathering.digest}</code>
+        </p>
+      )}
+    </article>
+  )
+}
+
+function Agenda({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useSay()
+  if (gathering.agenda.length === 0) return null
+  return (
+    <section>
+      <h4>{t('console.agenda.title')}</h4>
+      <ol className="points">
+        {gathering.agenda.map((item) => (
+          <li key={item.id}>
+            <b>{item.title}</b>
+            {item.note !== '' && <p className="prose">{item.note}</p>}
+            {gathering.resolutions
+              .filter((resolution) => resolution.itemId === item.id)
+              .map((resolution) => (
+                <p key={`${resolution.title}${resolution.agree}`}>
+                  <Mark tone={resolution.passed ? 'ok' : 'late'}>
+                    {t(resolution.passed ? 'shared.vote.passed' : 'shared.vote.notPassed')}
+                  </Mark>{' '}
+                  {resolution.title}
+                  <small>
+                    {t('shared.vote.votes', { agree: resolution.agree, against: resolution.against, abstain: resolution.abstain })}{' '}
+                    {say(resolution.sentence)}
+                  </small>
+                </p>
+              ))}
+          </li>
+        ))}
+      </ol>
+    </section>
+  )
+}

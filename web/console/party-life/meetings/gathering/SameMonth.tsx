@@ -1,0 +1,40 @@
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { addToPlan, type Planned } from '../../../../shared/party-life/meetings/plan.ts'
+import { useWork } from '../../../../shared/query.ts'
+import { useSameMonth } from '../../../../shared/party-life/meetings/sameMonth.ts'
+import { Refusal } from '../../../ui/field/Field.tsx'
+
+interface SameMonthProps {
+  branchId: string
+  /** What is being planned. */
+  plan: Planned
+  onAdded: (gathering: Gathering) => void
+}
+
+/** What the month already has: what is being planned may be part of that, and then one button adds it there. */
+export function SameMonth({ branchId, plan, onAdded }: SameMonthProps) {
+  const t = useT()
+  const there = useSameMonth(
+    branchId,
+    plan.day,
+    plan.segments.map(({ kind }) => kind),
+  )
+  const adding = useWork((gatheringId: string) => addToPlan({ organisationId: branchId, gatheringId }, plan.segments, plan.agenda))
+  if (there.length === 0) return null
+  return (
+    <div className="note" role="status">
+      {there.map(({ id, text, takes }) => (
+        <p key={id}>
+          {text}{' '}
+          {takes && (
+            <button type="button" className="link" disabled={adding.busy} onClick={() => void adding.run(id).then(onAdded, () => {})}>
+              {t('shared.sameMonth.add')}
+            </button>
+          )}
+        </p>
+      ))}
+      <Refusal problem={adding.problem} />
+    </div>
+  )
+}

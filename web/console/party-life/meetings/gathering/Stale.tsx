@@ -1,0 +1,22 @@
+import { nameOfField } from '#contract/portal/sync'
+import { useSay } from '../../../../shared/i18n.ts'
+import { Differing } from '../../../ui/list/Differing.tsx'
+
+/** Each field of what is sent, in words. */
+export type Lines<Sent> = Readonly<Record<keyof Sent, string>>
+
+interface StaleProps<Sent> {
+  mine: Lines<Sent>
+  theirs: Lines<Sent>
+  onKeepMine: () => void
+  onTake: () => void
+}
+
+/** Somebody saved the plan or the record meanwhile. */
+export function Stale<Sent extends object>({ mine, theirs, onKeepMine, onTake }: StaleProps<Sent>) {
+  const say = useSay()
+  const fields = (Object.keys(mine) as (keyof Sent & string)[])
+    .filter((key) => mine[key] !== theirs[key])
+    .map((key) => ({ key, name: say(nameOfField(key)), mine: mine[key], theirs: theirs[key] }))
+  return <Differing fields={fields} onKeepMine={onKeepMine} onTake={onTake} />
+}

@@ -1,0 +1,105 @@
+/** How far it has come and what comes next: one button for the next step, the rest as words beside it. */
+import { Button } from 'antd'
+import { useEffect, useRef, useState } from 'react'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useSteps } from '../../../../shared/party-life/meetings/steps.ts'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { useUndo } from '../../../ui/undo.tsx'
+import { Calling } from './Calling.tsx'
+
+const steps = ['plan', 'notify', 'roll', 'record', 'confirm', 'archive'] as const
+
+/** How many steps are behind it. */
+const doneBy: Record<Gathering['state'], number> = {
+  PLANNED: 1,
+  POSTPONED: 1,
+  CANCELLED: 1,
+  NOTIFIED: 2,
+  IN_PROGRESS: 2,
+  DRAFT_MINUTES: 4,
+  CONFIRMED: 5,
+  ARCHIVED: 6,
+}
+
+export function Steps({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const done = doneBy[gathering.state]
+  const section = useRef<HTMLElement>(null)
+  // The button of the step just done is gone: the keyboard goes on with the next one.
+  useEffect(() => {
+    if (document.activeElement === document.body) section.current?.querySelector('button')?.focus({ preventScroll: true })
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- looked at whenever the state has moved on
+  }, [gathering.state])
+  return (
+    <section ref={section} className="steps" aria-labelledby="steps">
+      <h3 id="steps">{t('console.steps.title')}</h3>
+      <ol>
+        {steps.map((step, n) => (
+          <li key={step} data-done={n < done ? '' : undefined} aria-current={n === done ? 'step' : undefined}>
+            <i aria-hidden="true">{n < done ? '✓' : n + 1}</i>
+            {t(`console.steps.${step}`)}
+            {n < done && <span className="unseen">{t('console.steps.done')}</span>}
+          </li>
+        ))}
+      </ol>
+      <Next gathering={gathering} />
+    </section>
+  )
+}
+
+function Next({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useUndo()
+  const { can, notify, start, takeBack, archive, writesUp, later, busy, problem } = useSteps(gathering)
+  const [calling, setCalling] = useState<'postpone' | 'cancel' | null>(null)
+  /** Says what was done, with a way back where there is one; a refusal stands above the buttons. */
+  const tell = (step: () => Promise<unknown>, done: string, undo?: () => void) => () => {
+    const then = () => say(done, undo)
+    step().then(then, () => {})
+  }
+  const back = tell(takeBack, t('console.steps.takenBack'))
+  if (gathering.state === 'CANCELLED') return <p>{t('console.steps.cancelled', { reason: gathering.cancelReason })}</p>
+  return (
+    <>
+      <Refusal problem={problem} />
+      <div className="buttons">
+        {archive && (
+          <Button type="primary" loading={busy} onClick={tell(archive, t('console.steps.archived'))}>
+            {t('console.steps.doArchive')}
+          </Button>
+        )}
+        {notify && (
+          <Button type="primary" loading={busy} onClick={tell(notify, t('console.steps.notified'))}>
+            {t('console.steps.doNotify')}
+          </Button>
+        )}
+        {start && (
+          <Button type={notify ? 'default' : 'primary'} loading={busy} onClick={tell(start, t('console.steps.started'), back)}>
+            {writesUp ?? t('console.steps.doStart')}
+          </Button>
+        )}
+      </div>
+      {can('takeBack') && (
+        <p className="buttons">
+          <button type="button" className="link" disabled={busy} onClick={back}>
+            {t('shared.begin.notYet')}
+          </button>
+        </p>
+      )}
+      {can('start') && <p className="quiet">{later || t('console.steps.startNote')}</p>}
+      {can('postpone') &&
+        (calling === null ? (
+          <p className="buttons">
+            {(['postpone', 'cancel'] as const).map((what) => (
+              <button key={what} type="button" className="link" onClick={() => setCalling(what)}>
+                {t(`shared.calling.${what}.title`)}
+              </button>
+            ))}
+          </p>
+        ) : (
+          <Calling what={calling} gathering={gathering} onDone={() => setCalling(null)} />
+        ))}
+    </>
+  )
+}

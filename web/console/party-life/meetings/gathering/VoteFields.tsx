@@ -1,0 +1,44 @@
+import { Button } from 'antd'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes.ts'
+import { Asked } from '../../../ui/field/Form.tsx'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { Why } from '../../../ui/list/Why.tsx'
+
+interface VoteFieldsProps {
+  /** With the roll as it stands. */
+  gathering: Gathering
+  vote: Vote
+  wrong: (name: string) => string | undefined
+  onChange: (part: Partial<Vote>) => void
+  onRemove: () => void
+}
+
+/** One vote; while its numbers are typed, whether it passes and by which arithmetic. */
+export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteFieldsProps) {
+  const t = useT()
+  const { about, papers, counts, amiss, passed, ruleId, word, sum } = useVote(gathering, vote)
+  return (
+    <fieldset className="resolution">
+      <legend>{t('shared.vote.title')}</legend>
+      <Asked asks={about} value={vote} change={onChange} wrong={wrong} />
+      {papers && <Asked {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} wrong={() => wrong('papers')} />}
+      <Asked asks={counts} value={vote} change={onChange} wrong={wrong} />
+      <div className="field resolution-end">
+        <Button onClick={onRemove}>{t('console.remove')}</Button>
+      </div>
+      <div className="judged" data-wide="" role="status">
+        {amiss === undefined ? (
+          <>
+            <Mark tone={passed ? 'ok' : 'late'}>{word}</Mark>
+            <span>{sum}</span>
+            <Why ruleId={ruleId} />
+          </>
+        ) : (
+          <span className="wrong">{amiss}</span>
+        )}
+      </div>
+    </fieldset>
+  )
+}

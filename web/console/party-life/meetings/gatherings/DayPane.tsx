@@ -1,0 +1,71 @@
+import { Button } from 'antd'
+import { Link } from 'wouter'
+import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
+import { showDay, showTime } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { pathToGathering } from '../../../ui/address.ts'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
+import { type Filter, type Row, stateTones } from './rows.ts'
+
+interface DayPaneProps {
+  organisation: Organisation
+  filter: Filter
+  day: string
+  onPlan: ((day: string) => void) | undefined
+}
+
+/** The gatherings of one day, earliest first. */
+export function DayPane({ organisation, filter, day, onPlan }: DayPaneProps) {
+  const t = useT()
+  const language = useLanguage()
+  const query = { ...filter, from: day, until: day, limit: 100 }
+  const found = usePages(listGatherings, { params: { organisationId: organisation.id }, query })
+  return (
+    <>
+      {onPlan && (
+        <Button type="primary" onClick={() => onPlan(day)}>
+          {t('console.calendar.plan')}
+        </Button>
+      )}
+      <Answer asked={found}>
+        {({ items }) => {
+          if (items.length === 0) return <p className="quiet">{t('console.calendar.nothing', { day: showDay(day, language) })}</p>
+          return (
+            <ul className="stack day">
+              {items.toReversed().map((row) => (
+                <OfDay key={row.id} row={row} selectedId={organisation.id} />
+              ))}
+            </ul>
+          )
+        }}
+      </Answer>
+      {found.hasNextPage && <Button onClick={() => void found.fetchNextPage()}>{t('console.more')}</Button>}
+    </>
+  )
+}
+
+function OfDay({ row, selectedId }: { row: Row; selectedId: string }) {
+  const t = useT()
+  const language = useLanguage()
+  return (
+    <li>
+      <Link href={pathToGathering(selectedId, row)}>
+        <time>{showTime(row.plannedStart, language)}</time> <b>{row.title}</b>
+      </Link>
+      <p>{row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}</p>
+      <p className="quiet">
+        {row.organisationName}
+        {row.place !== '' && ` · ${row.place}`}
+      </p>
+      <p>
+        <Mark tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</Mark>
+        {row.expected > 0 && (
+          <span className="quiet"> {t('console.gathering.headsOf', { present: row.present, expected: row.expected })}</span>
+        )}
+      </p>
+    </li>
+  )
+}

@@ -1,0 +1,80 @@
+import { useLocation } from 'wouter'
+import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
+import { isCommittee } from '#contract/roles'
+import { useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { pathTo, pathToGathering, useAddress, useKeptFilters } from '../../../ui/address.ts'
+import { useMay } from '../../../ui/permissions.ts'
+import { Listing } from '../../../ui/list/Listing.tsx'
+import { Tools } from '../../../ui/list/ListPage.tsx'
+import { useFilters } from '../../../ui/list/filters.tsx'
+import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
+import { Calendar } from './Calendar.tsx'
+import { useGatheringColumns } from './columns.tsx'
+
+/** Kinds that hold gatherings of their own, beside committees. */
+const holders = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
+
+/** 会议和活动: a month at a time, or as a list with filters. */
+export function GatheringsPage({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const may = useMay()
+  const [, go] = useLocation()
+  useKeptFilters(pathTo(organisation.id, 'gatherings'))
+  const listed = useAddress().get('view') === 'list'
+  const filters = useFilters({
+    view: {
+      type: 'one of',
+      label: t('console.gatherings.view'),
+      usual: 'calendar',
+      spread: true,
+      options: ['calendar', 'list'],
+      nameOf: (each) => t(`console.gatherings.${each}`),
+      clears: ['day'],
+    },
+    q: { type: 'text', label: t('console.gatherings.search') },
+    kind: {
+      type: 'one of',
+      label: t('console.gatherings.kind'),
+      none: t('console.gatherings.anyKind'),
+      options: segmentKinds,
+    },
+    state: {
+      type: 'one of',
+      label: t('console.gatherings.state'),
+      none: t('console.gatherings.anyState'),
+      options: gatheringStates,
+    },
+    ...(listed && {
+      from: { type: 'day', label: t('console.from') },
+      until: { type: 'day', label: t('console.until') },
+    }),
+  })
+  const { view: _view, ...chosen } = filters.chosen
+  const asked = usePages(
+    listGatherings,
+    { params: { organisationId: organisation.id }, query: { ...chosen, limit: 100 } },
+    { enabled: listed },
+  )
+  const columns = useGatheringColumns(organisation.children > 0)
+  const mayPlan = may('write:gathering', organisation.id) && (holders.includes(organisation.kind) || isCommittee(organisation))
+  const plan = (day?: string) =>
+    go(`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new${day === undefined ? '' : `?day=${day}`}`)
+  return (
+    <div className="page">
+      <Tools asked={asked} filters={filters} main={mayPlan && { words: t('console.gatherings.plan'), onAct: () => plan() }} />
+      {listed ? (
+        <Listing
+          asked={asked}
+          empty={t(`console.gatherings.${filters.narrowed ? 'noneFound' : mayPlan ? 'empty' : 'emptyReader'}`)}
+          label={t('console.page.gatherings')}
+          columns={columns}
+          idOf={(row) => row.id}
+          onOpen={(row) => go(pathToGathering(organisation.id, row))}
+        />
+      ) : (
+        <Calendar organisation={organisation} filter={chosen} onPlan={mayPlan ? plan : undefined} />
+      )}
+    </div>
+  )
+}

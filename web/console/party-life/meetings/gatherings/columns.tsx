@@ -1,0 +1,40 @@
+import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../../ui/list/Rows.tsx'
+import { type Row, stateTones } from './rows.ts'
+
+/** @param named says whose gathering it is, when there are many organisations */
+export function useGatheringColumns(named: boolean): Column<Row>[] {
+  const t = useT()
+  const language = useLanguage()
+  const columns: (Column<Row> | false)[] = [
+    { key: 'at', title: t('console.gathering.at'), cell: (row) => showMoment(row.plannedStart, language) },
+    { key: 'title', title: t('console.gathering.title'), cell: (row) => <b>{row.title}</b> },
+    {
+      key: 'kinds',
+      title: t('console.gathering.kinds'),
+      cell: (row) => row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · '),
+    },
+    named && { key: 'organisation', title: t('console.gathering.organisation'), cell: (row) => row.organisationName, spare: true },
+    { key: 'place', title: t('console.gathering.place'), cell: (row) => row.place || '—', spare: true },
+    {
+      key: 'state',
+      title: t('console.gathering.state'),
+      cell: (row) => (
+        <>
+          <Mark tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</Mark>
+          {row.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
+        </>
+      ),
+    },
+    {
+      key: 'heads',
+      title: t('console.gathering.heads'),
+      cell: (row) => (row.expected === 0 ? '—' : `${row.present} / ${row.expected}`),
+      number: true,
+    },
+  ]
+  return columns.filter((column) => column !== false)
+}

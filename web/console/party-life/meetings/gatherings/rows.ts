@@ -1,0 +1,24 @@
+/** Rows of gatherings: their shape, the tone of their state, and by what they are filtered. */
+import type { z } from 'zod'
+import type { GatheringRow, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
+import type { Tone } from '../../../ui/list/StatusBadge.tsx'
+
+export type Row = z.output<typeof GatheringRow>
+
+export const stateTones: Record<Row['state'], Tone> = {
+  PLANNED: 'calm',
+  NOTIFIED: 'accent',
+  IN_PROGRESS: 'accent',
+  DRAFT_MINUTES: 'wait',
+  CONFIRMED: 'ok',
+  ARCHIVED: 'ok',
+  CANCELLED: 'calm',
+  POSTPONED: 'wait',
+}
+
+/** What was chosen above the list. */
+export interface Filter {
+  q?: string
+  kind?: (typeof segmentKinds)[number]
+  state?: (typeof gatheringStates)[number]
+}

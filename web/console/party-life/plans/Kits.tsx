@@ -1,0 +1,103 @@
+import { Button } from 'antd'
+import { listKits, withdrawKit } from '#contract/party-life/plans'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, usePages } from '../../../shared/query.ts'
+import type { Kit } from '../../../shared/party-life/plans/basis.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { Facts } from '../../ui/list/Facts.tsx'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { KitForm } from './KitForm.tsx'
+
+/** 主题党日包: what this organisation offers everything below it, by month. */
+export function Kits({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const may = useMay()
+  const asked = usePages(listKits, { params: { organisationId }, query: { limit: 50 } })
+  const kits = asked.data?.items ?? []
+  const columns = useColumns()
+  return (
+    <ListPage
+      label={t('console.kits.title')}
+      note={t('console.kits.about')}
+      asked={asked}
+      empty={t(may('publish:kit') ? 'console.kits.emptyPublisher' : 'console.kits.empty')}
+      columns={columns}
+      idOf={({ id }) => id}
+      adds={may('publish:kit') && { words: t('console.kits.publish'), newId: () => newIdFor(`kit.${organisationId}`) }}
+      beside={{
+        kit(id, open) {
+          const kit = kits.find((each) => each.id === id)
+          return kit && { title: kit.title, body: <Shown organisationId={organisationId} kit={kit} onEdit={() => open('new', id)} /> }
+        },
+        new(kitId, open) {
+          const kit = kits.find(({ id }) => id === kitId)
+          const taken = kits.map(({ month }) => month)
+          return {
+            title: kit?.title ?? t('console.kits.publish'),
+            body: <KitForm organisationId={organisationId} kitId={kitId} kit={kit} taken={taken} onDone={() => open('kit', kitId)} />,
+          }
+        },
+      }}
+    />
+  )
+}
+
+function useColumns(): Column<Kit>[] {
+  const t = useT()
+  return [
+    { key: 'month', title: t('console.kits.month'), cell: (kit) => kit.month },
+    { key: 'title', title: t('console.kits.name'), cell: (kit) => kit.title },
+    { key: 'agenda', title: t('console.kits.agenda'), cell: (kit) => kit.agenda.length, number: true, spare: true },
+    { key: 'files', title: t('console.files.title'), cell: (kit) => kit.files.length, number: true, spare: true },
+    {
+      key: 'state',
+      title: t('console.kits.state'),
+      cell: ({ withdrawnAt }) =>
+        withdrawnAt === null ? <Mark tone="ok">{t('console.kits.offered')}</Mark> : <Mark tone="calm">{t('console.kits.withdrawn')}</Mark>,
+    },
+  ]
+}
+
+function Shown({ organisationId, kit, onEdit }: { organisationId: string; kit: Kit; onEdit: () => void }) {
+  const t = useT()
+  const language = useLanguage()
+  const may = useMay()
+  const leaving = useAction(withdrawKit)
+  const params = { organisationId, kitId: kit.id }
+  return (
+    <div className="stack">
+      <Facts
+        facts={[
+          [t('console.kits.month'), kit.month],
+          [t('console.kits.since'), showDay(kit.publishedAt, language)],
+          kit.withdrawnAt !== null && [t('console.kits.until'), showDay(kit.withdrawnAt, language)],
+          [t('console.files.title'), kit.files.map(({ name }) => name).join('、')],
+        ]}
+      />
+      <h3>{t('console.kits.agenda')}</h3>
+      <ol className="points">
+        {kit.agenda.map((item) => (
+          <li key={item.id}>{item.title}</li>
+        ))}
+      </ol>
+      <h3>{t('console.kits.reading')}</h3>
+      <p className="prose">{kit.reading === '' ? '—' : kit.reading}</p>
+      <h3>{t('console.kits.task')}</h3>
+      <p className="prose">{kit.task === '' ? '—' : kit.task}</p>
+      <Refusal problem={leaving.problem} />
+      {may('publish:kit') && kit.withdrawnAt === null && (
+        <div className="buttons">
+          <Button onClick={onEdit}>{t('console.kits.edit')}</Button>
+          <Button loading={leaving.busy} onClick={() => void leaving.run({ params, body: { version: kit.version } }).catch(() => {})}>
+            {t('console.kits.withdraw')}
+          </Button>
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,79 @@
+/** 政治生日 of the month, and at which gathering the oath was renewed. */
+import { listGatherings } from '#contract/party-life/meetings'
+import { getPartyDays, putOath } from '#contract/party-life/anniversaries'
+import { isSettled } from '#rules'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useDraft } from '../../ui/field/draft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useMay } from '../../ui/permissions.ts'
+
+export function PartyDays({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const language = useLanguage()
+  const may = useMay()
+  const month = useToday().slice(0, 7)
+  const asked = useOperation(getPartyDays, { params: { organisationId }, query: { month } })
+  return (
+    <section aria-label={t('console.reviews.days')}>
+      <h3>{t('console.reviews.days')}</h3>
+      <Answer asked={asked}>
+        {({ birthdays, oaths }) => (
+          <>
+            {birthdays.length === 0 && <p className="quiet">{t('console.reviews.noDays')}</p>}
+            <ul>
+              {birthdays.map((one) => (
+                <li key={one.memberId}>
+                  {t('console.reviews.birthday', { name: one.name, day: showDay(one.day, language), years: one.years })}
+                </li>
+              ))}
+            </ul>
+            <h3>{t('console.reviews.oaths')}</h3>
+            {oaths.length === 0 && <p className="quiet">{t('console.reviews.noOaths')}</p>}
+            <ul>
+              {oaths.map((oath) => (
+                <li key={oath.gatheringId}>
+                  {oath.title} {oath.note}
+                </li>
+              ))}
+            </ul>
+            {may('write:review') && (
+              <Oath organisationId={organisationId} month={month} noted={oaths.map(({ gatheringId }) => gatheringId)} />
+            )}
+          </>
+        )}
+      </Answer>
+    </section>
+  )
+}
+
+/** Gatherings of the month whose record is confirmed. */
+function Oath({ organisationId, month, noted }: { organisationId: string; month: string; noted: readonly string[] }) {
+  const t = useT()
+  const noting = useAction(putOath)
+  const draft = useDraft(`oath.${organisationId}`, { gatheringId: '' })
+  const held = useOperation(listGatherings, { params: { organisationId }, query: { reach: 'own', from: `${month}-01`, limit: 40 } })
+  const options = (held.data?.items ?? []).filter((one) => isSettled(one.state) && !noted.includes(one.id))
+  if (options.length === 0) return null
+  return (
+    <Form
+      draft={draft}
+      asks={{
+        gatheringId: {
+          type: 'one of',
+          label: t('console.reviews.oathAt'),
+          none: '—',
+          options: options.map(({ id }) => id),
+          nameOf: (id) => options.find((one) => one.id === id)?.title ?? '',
+        },
+      }}
+      ready={draft.value.gatheringId !== ''}
+      action={noting}
+      onSend={({ gatheringId }) => noting.run({ params: { organisationId, gatheringId }, body: {} })}
+      act={t('console.reviews.addOath')}
+    />
+  )
+}

@@ -1,0 +1,95 @@
+/** What comes before the meeting, and which meeting it was. */
+import { Link } from 'wouter'
+import { listGatherings } from '#contract/party-life/meetings'
+import { preparations, putPreparation, putReview } from '#contract/party-life/reviews'
+import { isSettled } from '#rules'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { pathToGathering } from '../../ui/address.ts'
+import type { Review } from './review.ts'
+
+export function Preparation({ review }: { review: Review }) {
+  const t = useT()
+  const language = useLanguage()
+  const today = useToday()
+  const { run, busy, problem } = useAction(putPreparation)
+  const { organisationId, year } = review
+  const writes = review.may.includes('prepare')
+  return (
+    <section aria-label={t('console.reviews.preparation')}>
+      <h3>{t('console.reviews.preparation')}</h3>
+      <ul className="review-steps card">
+        {review.preparation.map(({ step, doneOn, note }) => (
+          <li key={step}>
+            <label>
+              <input
+                type="checkbox"
+                checked={doneOn !== null}
+                disabled={!writes || busy}
+                onChange={(event) =>
+                  void run({ params: { organisationId, year }, body: { step, doneOn: event.target.checked ? today : null, note } }).catch(
+                    () => {},
+                  )
+                }
+              />
+              <b>{t(preparations.words[step])}</b>
+            </label>
+            <small>
+              {doneOn === null
+                ? t(review.state === 'CLOSED' ? 'shared.review.neverDone' : 'console.reviews.notDone')
+                : t('console.reviews.doneOn', { day: showDay(doneOn, language) })}{' '}
+              {note}
+            </small>
+          </li>
+        ))}
+        <li>
+          <b>{t('console.reviews.meeting')}</b>
+          {review.gathering === null ? (
+            writes ? (
+              <Meeting review={review} />
+            ) : (
+              <small>—</small>
+            )
+          ) : (
+            <small>
+              <Link href={pathToGathering(organisationId, { organisationId, id: review.gathering.id })}>{review.gathering.title}</Link>{' '}
+              {review.gathering.heldOn !== null && showDay(review.gathering.heldOn, language)}
+            </small>
+          )}
+        </li>
+      </ul>
+      <Refusal problem={problem} />
+    </section>
+  )
+}
+
+/** A meeting of this year whose record is confirmed. */
+function Meeting({ review: { organisationId, year } }: { review: Review }) {
+  const t = useT()
+  const { run, problem } = useAction(putReview)
+  const held = useOperation(listGatherings, {
+    params: { organisationId },
+    query: { reach: 'own', from: `${year}-01-01`, kind: 'ORG_LIFE_MEETING', limit: 20 },
+  })
+  const options = (held.data?.items ?? []).filter(({ state }) => isSettled(state))
+  if (options.length === 0) return <small>{t('console.reviews.noMeeting')}</small>
+  return (
+    <>
+      <Choice
+        aria-label={t('console.reviews.chooseMeeting')}
+        none={t('console.reviews.chooseMeeting')}
+        value=""
+        options={options.map(({ id }) => id)}
+        nameOf={(id) => options.find((one) => one.id === id)?.title ?? ''}
+        onChoose={(gatheringId) => {
+          if (gatheringId !== undefined) void run({ params: { organisationId, year }, body: { gatheringId } }).catch(() => {})
+        }}
+      />
+      <Refusal problem={problem} />
+    </>
+  )
+}

@@ -1,0 +1,176 @@
+/** 民主评议: the review of a branch for a year on one page, from the preparation to the letters, with what belongs to it beside. */
+import { Button } from 'antd'
+import { getReview, listReviews, putReview } from '#contract/party-life/reviews'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Empty } from '../../../shared/states.tsx'
+import { Beginning } from '../../core/cases/Beginning.tsx'
+import { CaseRecord } from '../../core/cases/CaseRecord.tsx'
+import { CaseTable } from '../../core/cases/CaseTable.tsx'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { useMay } from '../../ui/permissions.ts'
+import { Beside } from '../../ui/list/SplitView.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { LetterSheet } from './LetterSheet.tsx'
+import { PartyDays } from './PartyDays.tsx'
+import { People } from './People.tsx'
+import { PersonPane } from './PersonPane.tsx'
+import { Preparation } from './Preparation.tsx'
+import { Running } from './Running.tsx'
+import { Talks } from './Talks.tsx'
+import './reviews.css'
+
+const reviewing = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
+
+export function ReviewsPage({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const may = useMay()
+  const address = useAddress()
+  const params = { organisationId: organisation.id }
+  const here = reviewing.includes(organisation.kind) && may('read:review')
+  const asked = useOperation(listReviews, { params }, { enabled: here })
+  const thisYear = useToday().slice(0, 4)
+  const begun = asked.data?.items.map((one) => one.year) ?? []
+  const years = [...new Set([thisYear, ...begun])]
+  const year = years.find((one) => one === address.get('year')) ?? thisYear
+  const letterOf = address.get('letter')
+  if (!here) return <Empty text={t(may('read:review') ? 'console.reviews.notHere' : 'console.noDomain')} />
+  if (letterOf !== undefined) {
+    return (
+      <LetterSheet organisationId={organisation.id} year={year} memberId={letterOf} onBack={() => address.set({ letter: undefined })} />
+    )
+  }
+  const printed = address.get('list')
+  if (printed !== undefined) {
+    return (
+      <div className="page stack">
+        <div className="toolbar">
+          <Button onClick={() => address.set({ list: undefined })}>{t('console.reviews.back')}</Button>
+          <Button type="primary" onClick={() => print()}>
+            {t('console.print')}
+          </Button>
+        </div>
+        <h2>
+          {organisation.name} {t('console.reviews.year', { year })}
+        </h2>
+        <CaseTable organisationId={organisation.id} procedure={printed} filed={year} plain />
+      </div>
+    )
+  }
+  return (
+    <Answer asked={asked}>
+      {() => (
+        <Year
+          key={year}
+          organisation={organisation}
+          year={year}
+          begun={begun.includes(year)}
+          choice={
+            <Choice
+              aria-label={t('console.reviews.whichYear')}
+              value={year}
+              options={years}
+              nameOf={(each) => t('console.reviews.year', { year: each })}
+              onChoose={(each) => address.set({ year: each, person: undefined })}
+            />
+          }
+        />
+      )}
+    </Answer>
+  )
+}
+
+interface YearProps {
+  organisation: Organisation
+  year: string
+  begun: boolean
+  choice: React.ReactNode
+}
+
+function Year({ organisation, year, begun, choice }: YearProps) {
+  const t = useT()
+  const address = useAddress()
+  const asked = useOperation(getReview, { params: { organisationId: organisation.id, year } }, { enabled: begun })
+  const person = asked.data?.people.find(({ memberId }) => memberId === address.get('person'))
+  const parts = (
+    <div className="review-parts columns">
+      <CaseTable organisationId={organisation.id} procedure="rectification" filed={year} />
+      <Talks organisationId={organisation.id} year={year} />
+      <CaseTable organisationId={organisation.id} procedure="promise" filed={year} />
+      <PartyDays organisationId={organisation.id} />
+    </div>
+  )
+  const list = begun ? (
+    <Answer asked={asked}>
+      {(review) => (
+        <>
+          <div className="toolbar">
+            {choice}
+            <Running review={review} />
+          </div>
+          <Preparation review={review} />
+          <People
+            review={review}
+            openId={person?.memberId}
+            onOpen={(memberId) => address.set({ person: memberId, case: undefined, new: undefined })}
+          />
+          {parts}
+        </>
+      )}
+    </Answer>
+  ) : (
+    <>
+      <div className="toolbar">{choice}</div>
+      <Begin organisationId={organisation.id} year={year} />
+      {parts}
+    </>
+  )
+  const [caseId, beginning] = [address.get('case'), address.get('new')]
+  const record =
+    caseId !== undefined
+      ? { key: caseId, title: t('console.cases.one'), body: <CaseRecord organisationId={organisation.id} caseId={caseId} /> }
+      : beginning !== undefined
+        ? {
+            key: 'new',
+            title: t('console.cases.add'),
+            body: (
+              <Beginning
+                organisationId={organisation.id}
+                procedure={beginning}
+                onOpened={(id) => address.set({ case: id, new: undefined })}
+              />
+            ),
+          }
+        : asked.data !== undefined && person !== undefined
+          ? {
+              key: person.memberId,
+              title: person.name,
+              body: <PersonPane key={`${person.memberId}${person.version}`} review={asked.data} person={person} />,
+            }
+          : null
+  return (
+    <>
+      <h2 className="unseen">{t('console.page.reviews')}</h2>
+      <Beside list={list} record={record} onClose={() => address.set({ person: undefined, case: undefined, new: undefined })} />
+    </>
+  )
+}
+
+function Begin({ organisationId, year }: { organisationId: string; year: string }) {
+  const t = useT()
+  const may = useMay()
+  const { run, busy, problem } = useAction(putReview)
+  if (!may('write:review')) return <Empty text={t('console.reviews.noneRead')} />
+  return (
+    <Empty text={t('console.reviews.none')}>
+      <Button type="primary" loading={busy} onClick={() => void run({ params: { organisationId, year }, body: {} }).catch(() => {})}>
+        {t('console.reviews.begin', { year })}
+      </Button>
+      <Refusal problem={problem} />
+    </Empty>
+  )
+}

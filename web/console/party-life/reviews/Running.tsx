@@ -1,0 +1,152 @@
+/** Where the review stands, the third in a sentence, and the one button that takes it on. */
+import { Button, Input } from 'antd'
+import { useState } from 'react'
+import { closeRatings, closeReview, openRatings, reviewStates } from '#contract/party-life/reviews'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { Lacking } from '../../../shared/party-life/reviews/Lacking.tsx'
+import { useAction } from '../../../shared/query.ts'
+import { Ask } from '../../ui/field/Ask.tsx'
+import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { Why } from '../../ui/list/Why.tsx'
+import type { Review } from './review.ts'
+
+export function Running({ review }: { review: Review }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const writes = useMay()('write:review')
+  const { state, quota, may } = review
+  return (
+    <div className="review-running">
+      <p>
+        <Mark tone={state === 'CLOSED' ? 'ok' : state === 'PREPARING' ? 'calm' : 'accent'}>{t(reviewStates.words[state])}</Mark>{' '}
+        {review.closedOn !== null && t('console.reviews.closed', { day: showDay(review.closedOn, language), name: review.closedByName })}
+      </p>
+      <Lacking review={review} />
+      {may.includes('open') && <Open review={review} />}
+      {state === 'PREPARING' && writes && !may.includes('open') && <p className="quiet">{t('console.reviews.secretaryOnly')}</p>}
+      {state === 'RATING' && <Box review={review} />}
+      {may.includes('count') && <Count review={review} />}
+      {(state === 'OPINION' || state === 'CLOSED') && (
+        <>
+          <p>
+            <Mark tone={quota.met ? 'ok' : 'late'}>{say(quota.sentence)}</Mark>
+          </p>
+          <Why ruleId={quota.ruleId} />
+          {review.overReason !== '' && <p>{t('console.reviews.over', { reason: review.overReason })}</p>}
+          <p className="quiet">{say(review.noDecision)}</p>
+        </>
+      )}
+      {may.includes('close') && <Close review={review} />}
+    </div>
+  )
+}
+
+function Open({ review: { organisationId, year, version, people } }: { review: Review }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(openRatings)
+  return (
+    <>
+      <p className="quiet">{t('console.reviews.opening', { count: people.length })}</p>
+      <Refusal problem={problem} />
+      <div className="buttons">
+        <Button
+          type="primary"
+          loading={busy}
+          onClick={() => void run({ params: { organisationId, year }, body: { version } }).catch(() => {})}
+        >
+          {t('console.reviews.open')}
+        </Button>
+      </div>
+    </>
+  )
+}
+
+/** How many ballots are in the box, and whether some are still on their way. */
+function Box({ review: { tokens, ballots } }: { review: Review }) {
+  const t = useT()
+  return (
+    <>
+      <p>{t('console.reviews.ballots', { tokens, ballots: ballots ?? '?' })}</p>
+      {ballots !== null && ballots < tokens && <p className="quiet">{t('console.reviews.missing', { count: tokens - ballots })}</p>}
+    </>
+  )
+}
+
+function Count({ review: { organisationId, year, version, tokens, people } }: { review: Review }) {
+  const t = useT()
+  const [asking, ask] = useState<'count' | 'withoutPhones'>()
+  const { run, busy, problem } = useAction(closeRatings)
+  if (asking !== undefined) {
+    return (
+      <Ask
+        label={t(`console.reviews.${asking}`)}
+        act={t(asking === 'count' ? 'console.reviews.count' : 'console.reviews.destroy')}
+        keep={t('console.reviews.wait')}
+        busy={busy}
+        onAct={() => {
+          ask(undefined)
+          void run({ params: { organisationId, year }, body: { version, withoutPhones: asking === 'withoutPhones' } }).catch(() => {})
+        }}
+        onKeep={() => ask(undefined)}
+      >
+        <p>{asking === 'count' ? t('shared.review.closing', { tokens, count: people.length }) : t('shared.review.destroying')}</p>
+      </Ask>
+    )
+  }
+  return (
+    <>
+      <Refusal problem={problem} />
+      <div className="buttons">
+        <Button type="primary" loading={busy} onClick={() => ask('count')}>
+          {t('console.reviews.count')}
+        </Button>
+        {['TOO_FEW_BALLOTS', 'BALLOTS_FORGED', 'NOT_FOUND'].includes(problem?.code ?? '') && (
+          <Button loading={busy} onClick={() => ask('withoutPhones')}>
+            {t('console.reviews.withoutPhones')}
+          </Button>
+        )}
+      </div>
+    </>
+  )
+}
+
+function Close({ review }: { review: Review }) {
+  const { organisationId, year, version, quota } = review
+  const t = useT()
+  const [closing, setClosing] = useState(false)
+  const { run, busy, problem } = useAction(closeReview)
+  const [overReason, setReason] = useState('')
+  return (
+    <>
+      {!quota.met && (
+        <Field label={t('console.reviews.overReason')} wrong={problem?.of('body.overReason')}>
+          <Input value={overReason} maxLength={500} onChange={(event) => setReason(event.target.value)} />
+        </Field>
+      )}
+      <Refusal problem={problem} except={['body.overReason']} />
+      {closing ? (
+        <Ask
+          label={t('console.reviews.close')}
+          act={t('console.reviews.close')}
+          keep={t('console.change.lookAgain')}
+          busy={busy}
+          onAct={() => void run({ params: { organisationId, year }, body: { version, overReason } }).catch(() => setClosing(false))}
+          onKeep={() => setClosing(false)}
+        >
+          <p>{t('shared.review.ending')}</p>
+          <Lacking review={review} />
+        </Ask>
+      ) : (
+        <div className="buttons">
+          <Button type="primary" onClick={() => setClosing(true)}>
+            {t('console.reviews.close')}
+          </Button>
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,110 @@
+/** 谈心谈话: what the rule still asks, by name; who talked with whom, on which day. There is no field for what was said. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { listTalks, putTalk, removeTalk } from '#contract/party-life/talks'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { newIdFor, useDraft } from '../../ui/field/draft.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { PersonField, type Person } from '../../ui/field/PersonField.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useMay } from '../../ui/permissions.ts'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+
+export function Talks({ organisationId, year }: { organisationId: string; year: string }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const may = useMay()
+  const [adding, setAdding] = useState(false)
+  const asked = useOperation(listTalks, { params: { organisationId }, query: { year } })
+  const { run, busy, problem } = useAction(removeTalk)
+  const writes = may('write:review')
+  return (
+    <section aria-label={t('console.reviews.talks')}>
+      <header>
+        <h3>{t('console.reviews.talks')}</h3>
+        {writes && <Button onClick={() => setAdding(!adding)}>{t('console.reviews.addTalk')}</Button>}
+      </header>
+      {adding && writes && <Add organisationId={organisationId} onClose={() => setAdding(false)} />}
+      <p className="quiet">{t('console.reviews.talksKept')}</p>
+      <Answer asked={asked}>
+        {({ items, asked: rules }) => (
+          <>
+            {rules.map((rule) => (
+              <p key={rule.between}>
+                <Mark tone={rule.met ? 'ok' : 'late'}>
+                  <span>{say(rule.sentence)}</span>
+                </Mark>
+              </p>
+            ))}
+            <Refusal problem={problem} />
+            <details>
+              <summary>{t('console.reviews.allTalks', { count: items.length })}</summary>
+              <ul>
+                {items.map((talk) => (
+                  <li key={talk.id}>
+                    {t('console.reviews.pair', { name: talk.name, other: talk.otherName, day: showDay(talk.day, language) })}
+                    {writes && (
+                      <button
+                        type="button"
+                        className="link"
+                        disabled={busy}
+                        onClick={() => void run({ params: { organisationId, talkId: talk.id } }).catch(() => {})}
+                      >
+                        {t('console.reviews.remove')}
+                        <span className="unseen">
+                          {talk.name} {talk.otherName}
+                        </span>
+                      </button>
+                    )}
+                  </li>
+                ))}
+              </ul>
+            </details>
+          </>
+        )}
+      </Answer>
+    </section>
+  )
+}
+
+function Add({ organisationId, onClose }: { organisationId: string; onClose: () => void }) {
+  const t = useT()
+  const noting = useAction(putTalk)
+  const [talkId] = useState(() => newIdFor(`talk.${organisationId}`))
+  const nobody = { memberId: null as Person | null, otherMemberId: null as Person | null, day: useToday() }
+  const draft = useDraft(`talk.${talkId}`, nobody)
+  const { memberId: one, otherMemberId: other, day } = draft.value
+  return (
+    <Form
+      draft={draft}
+      asks={{
+        memberId: {
+          type: 'own',
+          label: t('console.reviews.one'),
+          field: <PersonField organisationId={organisationId} value={one} onPerson={(memberId) => draft.change({ memberId })} />,
+        },
+        otherMemberId: {
+          type: 'own',
+          label: t('console.reviews.other'),
+          field: (
+            <PersonField organisationId={organisationId} value={other} onPerson={(otherMemberId) => draft.change({ otherMemberId })} />
+          ),
+        },
+        day: { type: 'day', label: t('console.reviews.day') },
+      }}
+      ready={one !== null && other !== null && day !== ''}
+      action={noting}
+      onSend={() =>
+        noting.run({ params: { organisationId, talkId }, body: { day, memberId: one?.id ?? '', otherMemberId: other?.id ?? '' } })
+      }
+      onDone={onClose}
+      act={t('console.reviews.addTalk')}
+      onLeave={onClose}
+    />
+  )
+}

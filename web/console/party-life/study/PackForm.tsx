@@ -1,0 +1,85 @@
+/** Writing a pack: title, what it is for, and its parts, each an article or a file that is sent as soon as it is chosen. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import type { z } from 'zod'
+import { getPack, type Pack as PackShape, partKinds, putPack } from '#contract/party-life/study'
+import { call } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../ui/field/draft.ts'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { type PartTyped, PartFields } from './PartFields.tsx'
+
+type Pack = z.output<typeof PackShape>
+
+interface PackFormProps {
+  organisationId: string
+  /** The pack to change; none: a new one. */
+  pack?: Pack
+  onDone: (packId: string) => void
+}
+
+const typedOf = (pack: Pack | undefined) => ({
+  title: pack?.title ?? '',
+  summary: pack?.summary ?? '',
+  minutes: String(pack?.minutes ?? 60),
+  expiresOn: pack?.expiresOn ?? null,
+  parts: pack?.parts.map(({ id, kind, title, text, fileId }): PartTyped => ({ id, kind, title, text, fileId })) ?? [],
+  version: pack?.version,
+})
+
+export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
+  const t = useT()
+  const publishing = useAction(putPack)
+  const [packId] = useState(() => pack?.id ?? newIdFor(`pack.${organisationId}`))
+  const draft = useDraft(`pack.${packId}`, typedOf(pack))
+  const { parts } = draft.value
+  const setParts = (next: (now: PartTyped[]) => PartTyped[]) => draft.change((now) => ({ parts: next(now.parts) }))
+  const { problem } = publishing
+  return (
+    <Form
+      draft={draft}
+      asks={{
+        title: { type: 'text', label: t('console.study.name'), longest: 80, wide: true },
+        summary: {
+          type: 'text',
+          label: t('console.study.summary'),
+          hint: t('console.study.summaryHint'),
+          longest: 300,
+          lines: 2,
+          wide: true,
+        },
+        minutes: { type: 'digits', label: t('console.study.minutesField'), hint: t('console.study.minutesHint'), longest: 3 },
+        expiresOn: { type: 'day', label: t('console.study.expires'), hint: t('console.study.expiresHint') },
+      }}
+      action={publishing}
+      onSend={({ minutes, ...typed }) =>
+        publishing.run({ params: { organisationId, packId }, body: { ...typed, minutes: Number(minutes) } })
+      }
+      readAgain={async () => typedOf(await call(getPack, { params: { packId } }))}
+      onDone={() => onDone(packId)}
+      act={t(pack === undefined ? 'console.study.publish' : 'console.study.saveChange')}
+      toldBelow={{ parts: t('console.study.parts') }}
+      onLeave={pack && (() => onDone(packId))}
+    >
+      {parts.map((part, place) => (
+        <PartFields
+          key={part.id}
+          part={part}
+          wrong={(name) => problem?.of(`body.parts.${place}.${name}`)}
+          onChange={(change) => setParts((now) => now.map((each) => (each.id === part.id ? { ...each, ...change } : each)))}
+          onRemove={() => setParts((now) => now.filter(({ id }) => id !== part.id))}
+        />
+      ))}
+      <div className="buttons">
+        {partKinds.map((kind) => (
+          <Button key={kind} onClick={() => setParts((now) => [...now, { id: newId(), kind, title: '', text: '', fileId: null }])}>
+            {t(`console.study.addPart.${kind}`)}
+          </Button>
+        ))}
+      </div>
+    </Form>
+  )
+}

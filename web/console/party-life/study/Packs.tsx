@@ -1,0 +1,74 @@
+/** Packs this organisation has published, with whom they are offered to; the one opened stands beside the list. */
+import type { z } from 'zod'
+import { listPublished, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
+import { dayOf, showDay, showMoment } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { usePages } from '../../../shared/query.ts'
+import { showSize } from '../../../shared/formatBytes.ts'
+import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { PackForm } from './PackForm.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { PackRecord } from './PackRecord.tsx'
+
+type PackRow = z.output<typeof PackRowShape>
+
+export function Packs({ organisation }: { organisation: Organisation }) {
+  const t = useT()
+  const asked = usePages(listPublished, { params: { organisationId: organisation.id }, query: { limit: 100 } })
+  const reach = asked.data?.pages[0]?.reach
+  const columns = useColumns()
+  return (
+    <ListPage
+      label={t('console.study.listName')}
+      note={reach && t('console.study.reach', { ...reach })}
+      asked={asked}
+      empty={t('console.study.empty')}
+      columns={columns}
+      idOf={(row) => row.id}
+      adds={{ words: t('console.study.new') }}
+      beside={{
+        pack: (packId) =>
+          asked.data?.items.some(({ id }) => id === packId) && {
+            title: t('console.study.packs'),
+            wide: true,
+            body: <PackRecord packId={packId} />,
+          },
+        new: (_id, open) => ({
+          title: t('console.study.new'),
+          wide: true,
+          body: <PackForm organisationId={organisation.id} onDone={(id) => open('pack', id)} />,
+        }),
+      }}
+    />
+  )
+}
+
+function stateOf({ withdrawnAt, expiresOn }: PackRow): { tone: Tone; name: 'offered' | 'expired' | 'withdrawn' } {
+  if (withdrawnAt !== null) return { tone: 'calm', name: 'withdrawn' }
+  if (expiresOn !== null && expiresOn < dayOf(new Date())) return { tone: 'wait', name: 'expired' }
+  return { tone: 'ok', name: 'offered' }
+}
+
+function useColumns(): Column<PackRow>[] {
+  const t = useT()
+  const language = useLanguage()
+  return [
+    { key: 'title', title: t('console.study.name'), cell: (row) => <b>{row.title}</b> },
+    { key: 'parts', title: t('console.study.parts'), cell: (row) => row.kinds.map((kind) => t(partKinds.words[kind])).join(' · ') },
+    { key: 'size', title: t('console.study.size'), number: true, cell: (row) => showSize(row.bytes) },
+    {
+      key: 'state',
+      title: t('console.study.state'),
+      cell: (row) => <Mark tone={stateOf(row).tone}>{t(`console.study.${stateOf(row).name}`)}</Mark>,
+    },
+    { key: 'published', title: t('console.study.published'), spare: true, cell: (row) => showMoment(row.publishedAt, language) },
+    {
+      key: 'expires',
+      title: t('console.study.expires'),
+      spare: true,
+      cell: (row) => (row.expiresOn === null ? t('console.study.noEnd') : showDay(row.expiresOn, language)),
+    },
+  ]
+}

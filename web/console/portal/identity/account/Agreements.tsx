@@ -1,0 +1,137 @@
+/** 双人办理: what waits for my agreement, and what became of what I asked for and decided on. */
+import { Button, Input } from 'antd'
+import { useState } from 'react'
+import { Link } from 'wouter'
+import type { z } from 'zod'
+import {
+  type Agreement as AgreementShape,
+  agreementStates,
+  decideAgreement,
+  listAgreements,
+  withdrawAgreement,
+} from '#contract/portal/agreements'
+import { showDay, showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { pathTo } from '../../../ui/address.ts'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { useMay } from '../../../ui/permissions.ts'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+
+type Agreement = z.output<typeof AgreementShape>
+
+const tones = { ASKED: 'wait', AGREED: 'wait', DONE: 'ok', REFUSED: 'late', WITHDRAWN: 'calm' } as const
+
+export function Agreements() {
+  const t = useT()
+  const asked = useOperation(listAgreements, {})
+  return (
+    <Answer asked={asked}>
+      {({ others, mine, decided }) => (
+        <>
+          <section aria-label={t('shared.agreements.others')}>
+            <h2>{t('shared.agreements.others')}</h2>
+            {others.length === 0 ? (
+              <Empty text={t('shared.agreements.othersNone')} />
+            ) : (
+              others.map((one) => <Waiting key={one.id} asked={one} />)
+            )}
+          </section>
+          <section aria-label={t('shared.agreements.mine')}>
+            <h2>{t('shared.agreements.mine')}</h2>
+            {mine.length === 0 ? <Empty text={t('shared.agreements.mineNone')} /> : mine.map((one) => <Outcome key={one.id} asked={one} />)}
+          </section>
+          <section aria-label={t('shared.agreements.done')}>
+            <h2>{t('shared.agreements.done')}</h2>
+            {decided.length === 0 ? (
+              <Empty text={t('shared.agreements.doneNone')} />
+            ) : (
+              decided.map((one) => <Outcome key={one.id} asked={one} isMine={false} />)
+            )}
+          </section>
+        </>
+      )}
+    </Answer>
+  )
+}
+
+function About({ asked: { organisationId, organisationName, about, byName, madeAt, goodUntil } }: { asked: Agreement }) {
+  const t = useT()
+  const may = useMay()
+  const say = useSay()
+  const language = useLanguage()
+  return (
+    <>
+      <b>{say(about)}</b>
+      <p className="quiet">
+        {t('shared.agreements.by', { name: byName, time: showMoment(madeAt, language) })} ·{' '}
+        {t('shared.agreements.until', { day: showDay(goodUntil, language) })}
+        {may('read:organisation') && (
+          <>
+            {' '}
+            · <Link href={pathTo(organisationId)}>{organisationName}</Link>
+          </>
+        )}
+      </p>
+    </>
+  )
+}
+
+function Waiting({ asked }: { asked: Agreement }) {
+  const t = useT()
+  const deciding = useAction(decideAgreement)
+  const [reason, setReason] = useState<string>()
+  const decide = (agreed: boolean) =>
+    void deciding.run({ params: { agreementId: asked.id }, body: { agreed, reason: reason ?? '' } }).catch(() => {})
+  return (
+    <article className="card">
+      <About asked={asked} />
+      {reason !== undefined && (
+        <Field label={t('shared.agreements.why')} wrong={deciding.problem?.of('body.reason')}>
+          <Input maxLength={200} value={reason} onChange={(event) => setReason(event.target.value)} />
+        </Field>
+      )}
+      <Refusal problem={deciding.problem} except={['body.reason']} />
+      <div className="buttons">
+        {reason === undefined && (
+          <Button type="primary" loading={deciding.busy} onClick={() => decide(true)}>
+            {t('shared.agreements.agree')}
+          </Button>
+        )}
+        <Button
+          danger={reason !== undefined}
+          disabled={deciding.busy}
+          onClick={() => (reason === undefined ? setReason('') : decide(false))}
+        >
+          {t('shared.agreements.refuse')}
+        </Button>
+      </div>
+    </article>
+  )
+}
+
+/** What became of it. @param isMine I asked for it; otherwise I decided on it */
+function Outcome({ asked, isMine = true }: { asked: Agreement; isMine?: boolean }) {
+  const t = useT()
+  const withdrawing = useAction(withdrawAgreement)
+  const state = !isMine && asked.state === 'AGREED' ? 'shared.agreements.fetching' : agreementStates.words[asked.state]
+  return (
+    <article className="card">
+      <About asked={asked} />
+      <p>
+        <Mark tone={tones[asked.state]}>{t(state)}</Mark>{' '}
+        {asked.reason !== '' && t('shared.agreements.decided', { name: asked.decidedByName, reason: asked.reason })}
+      </p>
+      <Refusal problem={withdrawing.problem} />
+      {isMine && asked.state === 'ASKED' && (
+        <div className="buttons">
+          <Button loading={withdrawing.busy} onClick={() => void withdrawing.run({ params: { agreementId: asked.id } }).catch(() => {})}>
+            {t('shared.agreements.withdraw')}
+          </Button>
+        </div>
+      )}
+    </article>
+  )
+}

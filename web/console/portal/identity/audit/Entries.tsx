@@ -1,0 +1,94 @@
+/** 审计记录: who did or read what, found by who, what, when and what for; the entry in full beside the list. */
+import { DownloadOutlined } from '@ant-design/icons'
+import { Button } from 'antd'
+import type { z } from 'zod'
+import { auditKindNames, type AuditRecord, exportEntries, listEntries } from '#contract/portal/audit'
+import { type Role, roleNames, roles } from '#contract/roles'
+import { callForFile } from '../../../../shared/client.ts'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { useFile } from '../../../../shared/download.ts'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { useAddress } from '../../../ui/address.ts'
+import type { Column } from '../../../ui/list/Rows.tsx'
+import { ListPage } from '../../../ui/list/ListPage.tsx'
+import { useFilters } from '../../../ui/list/filters.tsx'
+import { EntryPane } from './EntryPane.tsx'
+
+type Entry = z.output<typeof AuditRecord>
+
+export function Entries() {
+  const t = useT()
+  const say = useSay()
+  const columns = useEntryColumns()
+  const address = useAddress()
+  const filters = useFilters({
+    person: { type: 'text', label: t('console.audit.person') },
+    concerned: { type: 'text', label: t('console.audit.concerned') },
+    kind: {
+      type: 'one of',
+      label: t('console.audit.kind'),
+      none: t('console.audit.anyKind'),
+      options: auditKindNames,
+    },
+    role: {
+      type: 'one of',
+      label: t('console.audit.role'),
+      none: t('console.audit.anyRole'),
+      options: roleNames,
+      nameOf: (each: Role) => say(roles[each]),
+    },
+    from: { type: 'day', label: t('console.from') },
+    until: { type: 'day', label: t('console.until') },
+    purpose: { type: 'text', label: t('console.audit.purpose') },
+    members: { type: 'yes', is: '1', label: t('console.audit.members') },
+    operation: { type: 'given', label: t('console.audit.anyOperation') },
+    subject: { type: 'given', label: t('console.audit.anySubject'), words: t('console.audit.aboutOne'), clears: ['county'] },
+  })
+  const query = { ...filters.chosen, county: address.get('county') }
+  const asked = usePages(listEntries, { query: { ...query, limit: 100 } })
+  const { take, taking, problem } = useFile(() => callForFile(exportEntries, { query }))
+  return (
+    <ListPage
+      label={t('console.page.entries')}
+      filters={filters}
+      asked={asked}
+      empty={t(filters.narrowed ? 'console.audit.noneFound' : 'console.audit.empty')}
+      columns={columns}
+      idOf={(row) => `${row.transaction}~${row.id}`}
+      renderActs={() => (
+        <Button icon={<DownloadOutlined aria-hidden />} loading={taking !== undefined} onClick={() => take(undefined)}>
+          {t('console.audit.export')}
+        </Button>
+      )}
+      beside={{
+        entry(id) {
+          const [transaction = '', entryId = ''] = id.split('~')
+          const pane = <EntryPane transaction={transaction} entryId={entryId} onNarrow={(changes) => address.set(changes)} />
+          return { title: t('console.audit.entry'), body: pane }
+        },
+      }}
+    >
+      <Refusal problem={problem} />
+    </ListPage>
+  )
+}
+
+function useEntryColumns(): Column<Entry>[] {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  return [
+    { key: 'at', title: t('console.looked.at'), cell: (row) => showMoment(row.at, language) },
+    { key: 'who', title: t('console.looked.who'), cell: (row) => <b>{row.actorName}</b> },
+    { key: 'what', title: t('console.looked.what'), cell: (row) => say(row.what) },
+    {
+      key: 'post',
+      title: t('console.looked.post'),
+      cell: (row) => (row.roleName === null ? '—' : `${say(row.roleName)} · ${row.organisationName}`),
+    },
+    { key: 'purpose', title: t('console.looked.purpose'), cell: (row) => row.purpose ?? '—', spare: true },
+    { key: 'rows', title: t('console.audit.rows'), cell: (row) => row.rows, number: true, spare: true },
+  ]
+}

@@ -1,0 +1,80 @@
+import { Button } from 'antd'
+import { getEntry } from '#contract/portal/audit'
+import { showDay, showExactly } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import type { Address } from '../../../ui/address.ts'
+import { Facts } from '../../../ui/list/Facts.tsx'
+
+interface EntryPaneProps {
+  transaction: string
+  entryId: string
+  /** Shows what else the same person did, or who else did the same. */
+  onNarrow: Address['set']
+}
+
+/** One entry in full: what was done, by whom, in which post and since when, to what. */
+export function EntryPane({ transaction, entryId, onNarrow }: EntryPaneProps) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const asked = useOperation(getEntry, { params: { transaction, entryId } })
+  return (
+    <Answer asked={asked}>
+      {(entry) => (
+        <>
+          <p className="member-name">
+            <b>{say(entry.what)}</b>
+          </p>
+          <Facts
+            facts={[
+              [t('console.looked.at'), showExactly(entry.at)],
+              [t('console.looked.who'), entry.actorName],
+              [t('console.looked.post'), entry.roleName === null ? '' : say(entry.roleName)],
+              [t('console.audit.organisation'), entry.organisationName],
+              entry.post !== null && [
+                t('console.audit.held'),
+                entry.post.until === null
+                  ? t('console.audit.since', { day: showDay(entry.post.from, language) })
+                  : `${showDay(entry.post.from, language)} – ${showDay(entry.post.until, language)}`,
+              ],
+              entry.post !== null && [t('console.audit.grantedBy'), entry.post.grantedByName],
+              [t('console.looked.purpose'), entry.purpose],
+              [t('console.audit.rows'), entry.rows],
+              [t('console.audit.concerned'), entry.subjectName],
+              [t('console.audit.subject'), entry.subjectId === null ? '' : <code key="subject">{entry.subjectId}</code>],
+              [t('console.audit.county'), entry.county],
+              [t('console.audit.operation'), <code key="operation">{entry.operation}</code>],
+              [t('console.audit.id'), <code key="id">{entry.id}</code>],
+            ]}
+          />
+          <div className="buttons">
+            <Button onClick={() => onNarrow({ person: entry.actorName, kind: undefined, role: undefined, operation: undefined })}>
+              {t('console.audit.samePerson')}
+            </Button>
+            {entry.subjectId !== null && (
+              <Button
+                onClick={() =>
+                  onNarrow({
+                    subject: entry.subjectId ?? undefined,
+                    county: entry.county,
+                    kind: undefined,
+                    role: undefined,
+                    person: undefined,
+                    operation: undefined,
+                  })
+                }
+              >
+                {t('console.audit.sameSubject')}
+              </Button>
+            )}
+            <Button onClick={() => onNarrow({ operation: entry.operation, kind: undefined, person: undefined })}>
+              {t('console.audit.sameOperation')}
+            </Button>
+          </div>
+        </>
+      )}
+    </Answer>
+  )
+}

@@ -1,0 +1,159 @@
+/** 审计见证: is the audit still as it was written? The witness, what verifying found, and the end of the journal to be kept on paper. */
+import { PrinterOutlined } from '@ant-design/icons'
+import { Button } from 'antd'
+import { Link } from 'wouter'
+import type { z } from 'zod'
+import { auditFaults, type AuditReport, type AuditWitness, getWitness, verifyAudit } from '#contract/portal/audit'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { Facts } from '../../../ui/list/Facts.tsx'
+import { Mark, type Tone } from '../../../ui/list/StatusBadge.tsx'
+import { pathOf } from '../../../ui/areas.ts'
+
+type Witness = z.output<typeof AuditWitness>
+type Report = z.output<typeof AuditReport>
+
+/** Rows that can be read as they are now. */
+const stillThere: readonly Report['findings'][number]['what'][] = ['ROW_CHANGED', 'ROW_INSERTED', 'NOT_WITNESSED']
+const followMilliseconds = 1000
+const lookMilliseconds = 30_000
+const tones: Record<Witness['state'], Tone> = { HERE: 'ok', AWAY: 'bad', NONE: 'bad' }
+
+export function WitnessPart() {
+  const asked = useOperation(getWitness, {}, { refetchInterval: lookMilliseconds })
+  // Asked again soon while it is being verified.
+  useOperation(getWitness, {}, { refetchInterval: followMilliseconds, enabled: (asked.data?.verifying ?? null) !== null })
+  return (
+    <div className="page">
+      <Answer asked={asked}>{(witness) => <State witness={witness} />}</Answer>
+    </div>
+  )
+}
+
+function State({ witness }: { witness: Witness }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(verifyAudit)
+  const { state, why, verifying, end, reports } = witness
+  return (
+    <div className="stack cards reading">
+      <section>
+        <h2>{t('console.page.witness')}</h2>
+        <p>
+          <Mark tone={tones[state]}>
+            <span>{t(`console.audit.state.${state}`)}</span>
+          </Mark>
+        </p>
+        {why !== null && <p className="quiet">{why}</p>}
+        <p className="quiet">{t('console.audit.witnessNote')}</p>
+        <div className="buttons">
+          <Button
+            type="primary"
+            loading={busy || verifying !== null}
+            disabled={state !== 'HERE'}
+            onClick={() => void run({}).catch(() => {})}
+          >
+            {t('console.audit.verify')}
+          </Button>
+          {verifying !== null && (
+            <span role="status">
+              <progress value={verifying.done} max={Math.max(1, verifying.of)} aria-label={t('console.audit.verify')} />{' '}
+              {t('console.audit.progress', verifying)}
+            </span>
+          )}
+        </div>
+        <Refusal problem={problem} />
+      </section>
+      <section aria-label={t('console.audit.reports')}>
+        <h2>{t('console.audit.reports')}</h2>
+        {reports.length === 0 ? (
+          <Empty text={t('console.audit.noReports')} />
+        ) : (
+          reports.map((report) => <Found key={report.at} report={report} />)
+        )}
+      </section>
+      {end !== null && <Paper end={end} />}
+    </div>
+  )
+}
+
+function Found({ report }: { report: Report }) {
+  const t = useT()
+  const language = useLanguage()
+  const { at, checked, explained, findings } = report
+  return (
+    <article className="witness-report">
+      <p>
+        <Mark tone={findings.length === 0 ? 'ok' : 'bad'}>
+          <span>
+            {t(findings.length === 0 ? 'console.audit.sound' : 'console.audit.unsound', {
+              at: showMoment(at, language),
+              checked,
+              count: findings.length,
+            })}
+          </span>
+        </Mark>
+      </p>
+      {explained > 0 && <p className="quiet">{t('console.audit.explained', { count: explained })}</p>}
+      {findings.map((finding) => (
+        <details className="inset" key={`${finding.what} ${finding.from}`}>
+          <summary>
+            <b>{t(auditFaults.words[finding.what])}</b>{' '}
+            {finding.from !== null && t(finding.from === finding.to ? 'console.audit.number' : 'console.audit.numbers', finding)}
+            {finding.rows.length > 0 && ` · ${t('console.audit.count', { count: finding.count })}`}
+          </summary>
+          <p className="quiet">{t(`console.audit.meaning.${finding.what}`)}</p>
+          <ul>
+            {finding.strange?.map((what) => (
+              <li key={what}>
+                <code>{what}</code>
+              </li>
+            ))}
+            {finding.rows.map((row) => (
+              <li key={row.id}>
+                {showMoment(row.at, language)}{' '}
+                {stillThere.includes(finding.what) ? (
+                  <Link href={`${pathOf('entries', '')}?members=1&entry=${row.transaction}~${row.id}`}>
+                    <code>{row.id}</code>
+                  </Link>
+                ) : (
+                  <code>{row.id}</code>
+                )}
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </article>
+  )
+}
+
+/** Whoever has this on paper can prove later that the journal was changed before it. */
+function Paper({ end }: { end: NonNullable<Witness['end']> }) {
+  const t = useT()
+  return (
+    <section aria-label={t('console.audit.paper')}>
+      <h2>{t('console.audit.paper')}</h2>
+      <p className="quiet">{t('console.audit.paperNote')}</p>
+      <Facts
+        facts={[
+          [t('console.audit.endNumber'), end.number],
+          [t('console.audit.endHash'), <code key="hash">{end.hash}</code>],
+          [t('console.looked.at'), <code key="at">{end.at}</code>],
+          [t('console.audit.witnessSignature'), <code key="signature">{end.signature}</code>],
+          [t('console.audit.witnessKey'), <code key="witness">{end.witnessKey}</code>],
+          [t('console.audit.platformSignature'), <code key="platform">{end.platformSignature}</code>],
+          [t('console.audit.platformKey'), <code key="key">{end.platformKey}</code>],
+        ]}
+      />
+      <div className="buttons">
+        <Button icon={<PrinterOutlined aria-hidden />} onClick={() => print()}>
+          {t('console.print')}
+        </Button>
+      </div>
+    </section>
+  )
+}

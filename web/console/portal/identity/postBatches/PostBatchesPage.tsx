@@ -1,0 +1,80 @@
+/** 批量授岗: the batches in scope, or the one that the address names. */
+import type { z } from 'zod'
+import { listPostBatches, type PostBatch, postBatchStates } from '#contract/portal/postBatches'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { useAddress } from '../../../ui/address.ts'
+import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
+import { Beside } from '../../../ui/list/SplitView.tsx'
+import { useFilters } from '../../../ui/list/filters.tsx'
+import { Listing } from '../../../ui/list/Listing.tsx'
+import { Tools } from '../../../ui/list/ListPage.tsx'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../../ui/list/Rows.tsx'
+import { BatchDetail } from './BatchDetail.tsx'
+import { stateTones } from './translations.ts'
+
+export function PostBatchesPage() {
+  const batchId = useAddress().get('batch')
+  const list = batchId === undefined ? <BatchList /> : <BatchDetail key={batchId} batchId={batchId} />
+  return <Beside list={list} record={null} onClose={() => {}} />
+}
+
+function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeof PostBatch>>[] {
+  const t = useT()
+  const language = useLanguage()
+  return [
+    { key: 'title', title: t('postBatches.title'), cell: (batch) => <b>{batch.title}</b> },
+    { key: 'organisation', title: t('postBatches.organisation'), cell: (batch) => batch.organisationName },
+    {
+      key: 'count',
+      title: t('postBatches.count'),
+      number: true,
+      cell: (batch) => batch.counts.reduce((sum, { count }) => sum + count, 0),
+    },
+    { key: 'proposer', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
+    { key: 'at', title: t('postBatches.createdAt'), spare: true, cell: (batch) => showMoment(batch.createdAt, language) },
+    {
+      key: 'state',
+      title: t('postBatches.state'),
+      cell: (batch) => <Mark tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</Mark>,
+    },
+    {
+      key: 'action',
+      title: t('postBatches.action'),
+      cell: (batch) => (
+        <button type="button" className="link" onClick={() => open(batch.id)}>
+          {t(batch.mayDecide ? 'postBatches.review' : 'postBatches.view')}
+        </button>
+      ),
+    },
+  ]
+}
+
+function BatchList() {
+  const t = useT()
+  const address = useAddress()
+  const { post } = useSession()
+  const filters = useFilters({
+    q: { type: 'text', label: t('postBatches.searchBatches') },
+    state: { type: 'one of', label: t('postBatches.state'), none: t('postBatches.anyState'), options: postBatchStates },
+  })
+  const batches = usePages(listPostBatches, { query: { ...filters.chosen, limit: 50 } })
+  const open = (batch: string) => address.set({ batch, q: undefined, state: undefined })
+  const columns = useBatchColumns(open)
+  return (
+    <div className="stack">
+      <Tools asked={batches} filters={filters} acts={<ImportButton kind="posts" organisationId={post?.organisationId ?? ''} />} />
+      <Listing
+        label={t('postBatches.batches')}
+        asked={batches}
+        empty={t(filters.narrowed ? 'postBatches.noneFound' : 'postBatches.empty')}
+        idOf={(batch) => batch.id}
+        onOpen={(batch) => open(batch.id)}
+        columns={columns}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,47 @@
+/** Who holds which post at an organisation; a post is opened beside the list, or given there. */
+import { listPosts } from '#contract/portal/posts'
+import { newId } from '../../../../shared/device.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { useAddress } from '../../../ui/address.ts'
+import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
+import { usePostColumns } from './columns.tsx'
+import { GrantForm } from './GrantForm.tsx'
+import { PlaceField } from './PlaceField.tsx'
+import { ListPage } from '../../../ui/list/ListPage.tsx'
+import { PostPane } from './PostPane.tsx'
+
+export function AtPlace() {
+  const t = useT()
+  const { post } = useSession()
+  const address = useAddress()
+  const columns = usePostColumns('person')
+  const organisationId = address.get('at') ?? post?.organisationId ?? ''
+  const asked = usePages(listPosts, { params: { organisationId }, query: { limit: 100 } })
+  const rows = asked.data?.items ?? []
+  const place = { id: organisationId, name: asked.data?.pages[0]?.organisationName ?? '' }
+  return (
+    <ListPage
+      label={t('console.page.places')}
+      note={<PlaceField value={place} onPlace={(at) => address.set({ at, post: undefined, new: undefined })} />}
+      asked={asked}
+      empty={t('console.posts.empty', { name: place.name })}
+      columns={columns}
+      idOf={(row) => row.id}
+      renderActs={() => <ImportButton kind="posts" organisationId={organisationId} />}
+      adds={{ words: t('console.posts.grant'), newId, disabled: asked.data === undefined }}
+      beside={{
+        post(id, open) {
+          const opened = rows.find((row) => row.id === id)
+          return opened && { title: t('console.posts.one'), body: <PostPane post={opened} onEnded={() => open()} /> }
+        },
+        new: (postId, open) =>
+          place.name !== '' && {
+            title: t('console.posts.grantAt', { name: place.name }),
+            body: <GrantForm place={place} people={rows} postId={postId} onDone={() => open()} onAnother={() => open('new', newId())} />,
+          },
+      }}
+    />
+  )
+}

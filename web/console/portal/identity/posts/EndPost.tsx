@@ -1,0 +1,50 @@
+import type { z } from 'zod'
+import { endPost, type HeldPost } from '#contract/portal/posts'
+import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { Ask } from '../../../ui/field/Ask.tsx'
+import { Refusal } from '../../../ui/field/Field.tsx'
+import { useUndo } from '../../../ui/undo.tsx'
+
+export type Held = z.output<typeof HeldPost>
+
+interface EndPostProps {
+  post: Held
+  onEnded: () => void
+  onLeave: () => void
+}
+
+/** Asks once more, because it takes effect at once: whose post it is, and what the person can then no longer do. */
+export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
+  const t = useT()
+  const say = useSay()
+  const tell = useUndo()
+  const ending = useAction(endPost)
+  const names = { name: post.personName, role: say(post.roleName), place: post.organisationName }
+
+  async function end() {
+    await ending.run({ params: { organisationId: post.organisationId, postId: post.id } })
+    tell(t('console.posts.ended', names))
+    onEnded()
+  }
+
+  if (ending.problem?.code === 'AGREEMENT_NEEDED') return <Refusal problem={ending.problem} />
+  return (
+    <Ask
+      label={t('console.posts.end')}
+      act={t('console.posts.confirm')}
+      keep={t('console.posts.keep')}
+      busy={ending.busy}
+      onAct={() => void end().catch(() => {})}
+      onKeep={onLeave}
+    >
+      <p>
+        <b>{t('console.posts.ending', names)}</b>
+      </p>
+      <p>{t('console.posts.noLonger', { can: t(`console.posts.can.${post.role}`) })}</p>
+      {post.role === 'BRANCH_SECRETARY' && <p>{t('console.posts.lastOne', names)}</p>}
+      <p>{t(post.takesTwo ? 'console.posts.afterAgreement' : 'console.posts.atOnce')}</p>
+      <Refusal problem={ending.problem} />
+    </Ask>
+  )
+}

@@ -1,0 +1,86 @@
+/** Gives a post. What reaches beyond a branch waits for a second person; the page says who, and where it stands. */
+import { Button } from 'antd'
+import { grantPost } from '#contract/portal/posts'
+import { innerRoles, type Role, roleNames, roles } from '#contract/roles'
+import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { useDraft } from '../../../ui/field/draft.ts'
+import { Form } from '../../../ui/field/Form.tsx'
+import { useToday } from '../../../ui/field/today.ts'
+import { useUndo } from '../../../ui/undo.tsx'
+import type { Held } from './EndPost.tsx'
+
+interface Typed {
+  /** A post that the person holds here already; empty for somebody who is typed. */
+  holderOf: string
+  name: string
+  phone: string
+  role: Role | ''
+  from: string | null
+  until: string | null
+}
+
+interface GrantFormProps {
+  place: { id: string; name: string }
+  /** Who is known here, by the posts they hold. */
+  people: readonly Held[]
+  postId: string
+  onDone: () => void
+  /** Begins another one, under an id of its own. */
+  onAnother: () => void
+}
+
+export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFormProps) {
+  const t = useT()
+  const say = useSay()
+  const { me } = useSession()
+  const tell = useUndo()
+  const granting = useAction(grantPost)
+  const draft = useDraft<Typed>(`post.${postId}`, { holderOf: '', name: '', phone: '', role: '', from: useToday(), until: null }, ['phone'])
+  const { holderOf, role, from, phone } = draft.value
+  const known = new Map(people.map((post) => [`${post.personName} ${post.phoneMasked}`, post.id]))
+  const chosen = people.find(({ id }) => id === holderOf)
+  const name = chosen?.personName ?? draft.value.name
+
+  return (
+    <Form
+      draft={draft}
+      asks={{
+        holderOf: known.size > 0 && {
+          type: 'one of',
+          label: t('console.posts.who'),
+          none: t('console.posts.typed'),
+          options: [...known.values()],
+          nameOf: (id) => [...known].find(([, postOf]) => postOf === id)?.[0] ?? '',
+        },
+        name: chosen === undefined && { type: 'text', label: t('console.posts.name'), longest: 40 },
+        phone: chosen === undefined && { type: 'digits', label: t('console.posts.phone'), hint: t('console.posts.phoneOwn'), longest: 11 },
+        role: {
+          type: 'one of',
+          label: t('console.posts.role'),
+          hint: role === '' ? undefined : t('console.posts.then', { can: t(`console.posts.can.${role}`) }),
+          none: t('console.posts.choose'),
+          options: roleNames.filter((each) => me.zone === 'intranet' || !innerRoles.includes(each)),
+          nameOf: (each: Role) => say(roles[each]),
+        },
+        from: { type: 'day', label: t('console.from') },
+        until: { type: 'day', label: t('console.until'), hint: t('console.posts.untilHint') },
+      }}
+      ready={(chosen !== undefined || (name.trim() !== '' && phone.length === 11)) && role !== '' && from !== null}
+      action={granting}
+      onSend={async ({ until }) => {
+        if (role === '' || from === null) return
+        const holder = chosen ? { holderOf } : { name, phone }
+        await granting.run({ params: { organisationId: place.id, postId }, body: { ...holder, role, from, until } })
+      }}
+      onDone={() => {
+        if (role !== '') tell(t('console.posts.granted', { name, role: say(roles[role]), place: place.name }))
+        onDone()
+      }}
+      act={t('console.posts.grant')}
+      onLeave={onDone}
+      afterAsking={<Button onClick={onAnother}>{t('console.posts.another')}</Button>}
+    />
+  )
+}

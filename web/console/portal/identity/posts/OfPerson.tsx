@@ -1,0 +1,74 @@
+/** The posts of one person, found by their whole number. Each look-up is counted and on record, so nothing is asked before the button is pressed. */
+import { Button, Input, type InputRef } from 'antd'
+import { type FormEvent, useState } from 'react'
+import { findPostsOf } from '#contract/portal/posts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { useFirst } from '../../../ui/field/first.ts'
+import { Beside } from '../../../ui/list/SplitView.tsx'
+import { Rows } from '../../../ui/list/Rows.tsx'
+import { usePostColumns } from './columns.tsx'
+import type { Held } from './EndPost.tsx'
+import { PostPane } from './PostPane.tsx'
+
+export function OfPerson() {
+  const t = useT()
+  const columns = usePostColumns('place')
+  const first = useFirst<InputRef>()
+  const finding = useAction(findPostsOf)
+  const [phone, setPhone] = useState('')
+  const [found, setFound] = useState<Held[]>()
+  const [openId, setOpenId] = useState<string>()
+  const opened = found?.find(({ id }) => id === openId)
+
+  async function find(event: FormEvent) {
+    event.preventDefault()
+    setFound(undefined)
+    const { items } = await finding.run({ body: { phone } })
+    setFound(items)
+    setOpenId(items.length === 1 ? items[0]?.id : undefined)
+  }
+
+  const list = (
+    <>
+      <form className="exact" onSubmit={(event) => void find(event).catch(() => {})} noValidate>
+        <Field label={t('console.posts.phone')} hint={t('console.posts.phoneHint')} wrong={finding.problem?.of('body.phone')}>
+          <Input
+            ref={first}
+            inputMode="numeric"
+            autoComplete="off"
+            maxLength={11}
+            value={phone}
+            onChange={(event) => setPhone(event.target.value.trim())}
+          />
+        </Field>
+        <Button htmlType="submit" type="primary" loading={finding.busy} disabled={phone.length !== 11}>
+          {t('console.posts.find')}
+        </Button>
+      </form>
+      {finding.problem?.of('body.phone') === undefined && <Refusal problem={finding.problem} />}
+      {found?.length === 0 && <Empty text={t('console.posts.noneOf')} />}
+      {found !== undefined && found.length > 0 && (
+        <Rows
+          label={t('console.page.people')}
+          columns={columns}
+          rows={found}
+          idOf={(row) => row.id}
+          openId={openId}
+          onOpen={(row) => setOpenId(row.id)}
+        />
+      )}
+    </>
+  )
+  const record =
+    opened === undefined
+      ? null
+      : {
+          key: opened.id,
+          title: t('console.posts.one'),
+          body: <PostPane post={opened} onEnded={() => setFound(found?.filter(({ id }) => id !== opened.id))} />,
+        }
+  return <Beside list={list} record={record} onClose={() => setOpenId(undefined)} />
+}

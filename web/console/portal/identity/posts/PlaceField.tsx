@@ -1,0 +1,40 @@
+/** The organisation whose posts are looked at, found by characters, pinyin or initials; begins with the own one. */
+import { CaretDownOutlined } from '@ant-design/icons'
+import { Select } from 'antd'
+import { useState } from 'react'
+import { findPlaces } from '#contract/portal/posts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { showOption } from '../../../ui/field/OrganisationField.tsx'
+
+interface PlaceFieldProps {
+  value: { id: string; name: string }
+  /** Undefined for the own organisation. */
+  onPlace: (organisationId: string | undefined) => void
+}
+
+export function PlaceField({ value, onPlace }: PlaceFieldProps) {
+  const t = useT()
+  const { post } = useSession()
+  const [q, setQ] = useState('')
+  const words = q.trim()
+  const found = useOperation(findPlaces, { query: { q: words } }, { keep: true, enabled: words !== '' })
+  const own = { value: post?.organisationId ?? '', label: post?.organisationName ?? '', trail: t('console.posts.own') }
+  const options = words === '' ? [own] : (found.data?.items ?? []).map(({ id, name, trail }) => ({ value: id, label: name, trail }))
+  return (
+    <Select
+      className="exact"
+      aria-label={t('console.posts.place')}
+      showSearch={{ filterOption: false, onSearch: setQ }}
+      suffixIcon={<CaretDownOutlined aria-hidden />}
+      value={value.name === '' ? null : value.id}
+      labelRender={() => value.name}
+      placeholder={t('console.organisationField.placeholder')}
+      notFoundContent={found.error?.message ?? t(found.isFetching ? 'shared.loading' : 'console.organisationField.none')}
+      options={options}
+      optionRender={showOption}
+      onChange={(id: string) => onPlace(id === own.value ? undefined : id)}
+    />
+  )
+}

@@ -1,0 +1,41 @@
+import { Button } from 'antd'
+import { useState } from 'react'
+import { showDay } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { Facts } from '../../../ui/list/Facts.tsx'
+import { EndPost, type Held } from './EndPost.tsx'
+
+/** One post: whose it is, what it lets the person do, and how it is ended. */
+export function PostPane({ post, onEnded }: { post: Held; onEnded: () => void }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const [ending, setEnding] = useState(false)
+  return (
+    <>
+      <p className="member-name">
+        <b>{post.personName}</b> <span className="tag">{say(post.roleName)}</span>
+      </p>
+      <Facts
+        facts={[
+          [t('console.posts.place'), post.organisationName],
+          [t('console.posts.phone'), post.phoneMasked],
+          [t('console.from'), showDay(post.from, language)],
+          [t('console.until'), post.until === null ? t('console.posts.open') : showDay(post.until, language)],
+          [t('console.posts.may'), t(`console.posts.can.${post.role}`)],
+        ]}
+      />
+      {ending ? (
+        <EndPost post={post} onEnded={onEnded} onLeave={() => setEnding(false)} />
+      ) : (
+        post.mayEnd && (
+          <div className="buttons">
+            <Button danger onClick={() => setEnding(true)}>
+              {t('console.posts.end')}
+            </Button>
+          </div>
+        )
+      )}
+    </>
+  )
+}

@@ -1,0 +1,35 @@
+/** 打印: the papers there are of this gathering, each an A4 PDF. */
+import { getPaper, paperKinds } from '#contract/portal/papers'
+import { callForFile } from '../../../shared/client.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { type PaperKind, papersOf } from '../../../shared/party-life/meetings/papersOf.ts'
+import { useFile } from '../../../shared/download.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+import type { Gathering } from '../../../shared/party-life/meetings/gathering.ts'
+
+export function Printing({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const params = { organisationId: gathering.organisationId, gatheringId: gathering.id }
+  const { take, taking, problem } = useFile((kind: PaperKind) => callForFile(getPaper, { params, query: { kind } }))
+  const kinds = papersOf(gathering)
+  if (kinds.length === 0) return null
+
+  return (
+    <section aria-labelledby="printing">
+      <h3 id="printing">{t('console.papers.print')}</h3>
+      <ul className="buttons">
+        {kinds.map((kind) => (
+          <li key={kind}>
+            <button type="button" className="link" disabled={taking !== undefined} onClick={() => take(kind)}>
+              {t(paperKinds.words[kind])}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <p className="quiet" role="status">
+        {taking === undefined ? t('console.papers.printNote') : t('console.papers.writing', { name: t(paperKinds.words[taking]) })}
+      </p>
+      <Refusal problem={problem} />
+    </section>
+  )
+}

@@ -1,0 +1,81 @@
+/** What was sent to a system, the newest first, and sending it again. */
+import { Button, Checkbox } from 'antd'
+import { type ReactNode, useState } from 'react'
+import type { ParamsOf, ReturnsOf } from '#contract/operation'
+import { deliveryFailures, deliveryStates, deliveryTypes, listDeliveries, replayDeliveries } from '#contract/public-services/partners'
+import { showMoment } from '../../../shared/dates.ts'
+import { type Language, useLanguage, useT, type word } from '../../../shared/i18n.ts'
+import { useAction, usePages } from '../../../shared/query.ts'
+import { Empty } from '../../../shared/states.tsx'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useUndo } from '../../ui/undo.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { type Column, Rows } from '../../ui/list/Rows.tsx'
+
+const tones = { WAITING: 'wait', DELIVERED: 'ok', DEAD: 'bad' } as const
+
+const columnsOf = (
+  t: typeof word,
+  language: Language,
+  button: (words: string, id: string) => ReactNode,
+): Column<ReturnsOf<typeof listDeliveries>['items'][number]>[] => [
+  {
+    key: 'what',
+    title: t('console.partners.deliveries'),
+    cell: ({ type, subject, madeAt }) => (
+      <>
+        {t(deliveryTypes.words[type])} {subject}
+        <p className="quiet">{showMoment(madeAt, language)}</p>
+      </>
+    ),
+  },
+  {
+    key: 'state',
+    title: t('console.partners.state'),
+    cell: ({ state, failure, status }) => (
+      <>
+        <Mark tone={tones[state]}>{t(deliveryStates.words[state])}</Mark>
+        {failure && <p className="quiet">{[t(deliveryFailures.words[failure]), status].join(' ')}</p>}
+      </>
+    ),
+  },
+  { key: 'attempts', title: t('console.partners.attempts'), number: true, cell: ({ attempts }) => attempts },
+  { key: 'replay', title: t('console.partners.replay'), cell: ({ id }) => button(t('console.partners.replay'), id) },
+]
+
+export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDeliveries>; listens: boolean }) {
+  const [t, language, say] = [useT(), useLanguage(), useUndo()]
+  const [dead, setDead] = useState(false)
+  const asked = usePages(listDeliveries, { params, query: dead ? { state: 'DEAD' } : {} }, { refetchInterval: 5000 })
+  const replaying = useAction(replayDeliveries)
+  const replay = async (deliveryId?: string) =>
+    say(t('console.partners.replayed', { n: (await replaying.run({ params, body: { deliveryId } })).count }))
+  const button = (words: string, id?: string) => (
+    <Button size="small" disabled={!listens} onClick={() => void replay(id).catch(() => {})}>
+      {words}
+    </Button>
+  )
+  const columns = columnsOf(t, language, button)
+  const more = asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: asked.fetchNextPage } : undefined
+  return (
+    <>
+      <div className="buttons">
+        <Checkbox checked={dead} onChange={({ target }) => setDead(target.checked)}>
+          {t('console.partners.onlyDead')}
+        </Checkbox>
+        {button(t('console.partners.replayAll'))}
+      </div>
+      <Refusal problem={replaying.problem} />
+      <Answer asked={asked}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Empty text={t('console.partners.noDeliveries')} />
+          ) : (
+            <Rows label={t('console.partners.deliveries')} columns={columns} rows={items} idOf={({ id }) => id} more={more} />
+          )
+        }
+      </Answer>
+    </>
+  )
+}

@@ -1,0 +1,67 @@
+/** 系统对接: the systems that act for this agency. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { deliveryStates, listPartners, partnerKinds } from '#contract/public-services/partners'
+import { useT, type word } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { newIdFor } from '../../ui/field/draft.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { Beside } from '../../ui/list/SplitView.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Partner, PartnerRecord } from './PartnerRecord.tsx'
+
+const columnsOf = (t: typeof word): Column<Partner>[] => [
+  { key: 'name', title: t('console.partners.name'), cell: ({ name }) => <b>{name}</b> },
+  { key: 'kind', title: t('console.partners.kind'), spare: true, cell: ({ kind }) => t(partnerKinds.words[kind]) },
+  {
+    key: 'state',
+    title: t('console.partners.state'),
+    cell: ({ revoked }) => <Mark tone={revoked ? 'calm' : 'ok'}>{t(revoked ? 'console.partners.revoked' : 'console.partners.inUse')}</Mark>,
+  },
+  { key: 'waiting', title: t(deliveryStates.words.WAITING), number: true, cell: ({ waiting }) => waiting },
+  { key: 'dead', title: t(deliveryStates.words.DEAD), number: true, cell: ({ dead }) => dead && <Mark tone="bad">{dead}</Mark> },
+]
+
+export function PartnersPage() {
+  const t = useT()
+  const agencyId = useSession().post?.organisationId ?? ''
+  const asked = useOperation(listPartners, { params: { agencyId } }, { refetchInterval: 5000 })
+  const [partnerId, open] = useState<string>()
+  const close = () => open(undefined)
+  const partner = asked.data?.items.find(({ id }) => id === partnerId)
+  const columns = columnsOf(t)
+  const list = (
+    <>
+      <div className="toolbar">
+        <Button type="primary" onClick={() => open(newIdFor(`partner.${agencyId}`))}>
+          {t('console.partners.add')}
+        </Button>
+        <a className="link" href="/api/docs#tag-partners">
+          {t('console.partners.docs')}
+        </a>
+      </div>
+      <Answer asked={asked}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Empty text={t('console.partners.none')} />
+          ) : (
+            <Rows
+              label={t('console.page.partners')}
+              columns={columns}
+              rows={items}
+              idOf={({ id }) => id}
+              openId={partnerId}
+              onOpen={({ id }) => open(id)}
+            />
+          )
+        }
+      </Answer>
+    </>
+  )
+  const title = partner?.name ?? t('console.partners.add')
+  const body = partnerId && <PartnerRecord key={partnerId} params={{ agencyId, partnerId }} partner={partner} onClose={close} />
+  return <Beside list={list} record={partnerId ? { key: partnerId, title, wide: true, body } : null} onClose={close} />
+}

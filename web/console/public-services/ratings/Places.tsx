@@ -1,0 +1,29 @@
+/** What both views share: which place is counted, and the way up from it. */
+import { Link } from 'wouter'
+import type { Column } from '../../ui/list/Rows.tsx'
+
+export interface ViewProps {
+  input: { params: { organisationId: string }; query: { month: string | undefined; at: string | undefined } }
+  /** The same view of another place. */
+  hrefOf: (placeId: string) => string
+}
+
+export function Trail({ trail, hrefOf }: Pick<ViewProps, 'hrefOf'> & { trail: readonly { id: string; name: string }[] }) {
+  return (
+    <p>
+      {trail.slice(0, -1).map(({ id, name }) => (
+        <span key={id}>
+          <Link href={hrefOf(id)}>{name}</Link> ›{' '}
+        </span>
+      ))}
+      <b>{trail.at(-1)?.name}</b>
+    </p>
+  )
+}
+
+/** The name of a place below, which opens its numbers. */
+export const placeColumn = (title: string, hrefOf: ViewProps['hrefOf']): Column<{ id: string; name: string }> => ({
+  key: 'name',
+  title,
+  cell: ({ id, name }) => <Link href={hrefOf(id)}>{name}</Link>,
+})

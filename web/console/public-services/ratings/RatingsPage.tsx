@@ -1,0 +1,52 @@
+/** 评价和节省: one month of a place and of those below it, in the order of their codes. Place and month stand in the address. */
+import { Input } from 'antd'
+import { Link } from 'wouter'
+import { countRatings } from '#contract/public-services/ratings'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import '../../../shared/public-services/ratings/translations.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { useAddress } from '../../ui/address.ts'
+import { Satisfaction } from './Satisfaction.tsx'
+import { Savings } from './Savings.tsx'
+
+const views = { ratings: Satisfaction, savings: Savings }
+
+export function RatingsPage() {
+  const t = useT()
+  const address = useAddress()
+  const today = useToday()
+  const organisationId = useSession().post?.organisationId ?? ''
+  const view = address.get('view') === 'savings' ? 'savings' : 'ratings'
+  const [chosen, at] = [address.get('month'), address.get('at')]
+  const input = { params: { organisationId }, query: { month: chosen, at } }
+  // Ratings open on the last month that is published, savings on this one.
+  const published = useOperation(countRatings, input, { enabled: view === 'ratings' }).data?.month
+  const month = chosen ?? (view === 'ratings' ? (published ?? '') : today.slice(0, 7))
+  const hrefOf = (place = at, of: string = view) =>
+    `/ratings?view=${of}${chosen === undefined ? '' : `&month=${chosen}`}${place === undefined ? '' : `&at=${place}`}`
+  const View = views[view]
+  return (
+    <div className="beside">
+      <div className="beside-list">
+        <div className="toolbar">
+          <nav className="views" aria-label={t('console.page.ratings')}>
+            {Object.keys(views).map((each) => (
+              <Link key={each} href={hrefOf(at, each)} aria-current={each === view ? 'page' : undefined}>
+                {t(`ratings.view.${each}`)}
+              </Link>
+            ))}
+          </nav>
+          <label className="buttons">
+            {t('ratings.month')}
+            <span>
+              <Input type="month" value={month} onChange={({ target }) => address.set({ month: target.value })} />
+            </span>
+          </label>
+        </div>
+        <View input={input} hrefOf={hrefOf} />
+      </div>
+    </div>
+  )
+}

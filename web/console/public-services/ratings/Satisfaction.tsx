@@ -1,0 +1,92 @@
+/** Satisfaction never stands alone: beside it how many rated, of how many, and what was left out. */
+import type { ReturnsOf } from '#contract/operation'
+import { countRatings, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useToday } from '../../ui/field/today.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { placeColumn, Trail, type ViewProps } from './Places.tsx'
+
+type Figures = ReturnsOf<typeof countRatings>['all']
+
+/** Rounded down, so that 100% means all. */
+const share = (part: number, of: number) => `${Math.floor((part * 1000) / of) / 10}%`
+const satisfaction = ({ given }: Figures) => (given === null ? '—' : share(given.satisfied, given.rated))
+const response = ({ given, excluded, closed }: Figures) => (given === null ? '—' : share(given.rated + excluded, closed))
+
+export function Satisfaction({ input, hrefOf }: ViewProps) {
+  const t = useT()
+  const language = useLanguage()
+  const today = useToday()
+  const asked = useOperation(countRatings, input)
+  const { publishedOn = today } = asked.data ?? {}
+  const whyNot = publishedOn > today ? t('ratings.notYet', { day: showDay(publishedOn, language) }) : t('ratings.few')
+  const columns: Column<Figures>[] = [
+    placeColumn(t('ratings.place'), hrefOf),
+    { key: 'closed', title: t('ratings.closed'), number: true, cell: ({ closed }) => closed },
+    { key: 'rated', title: t('ratings.rated'), number: true, cell: ({ given }) => given?.rated ?? t('ratings.hidden') },
+    { key: 'satisfaction', title: t('ratings.satisfaction'), number: true, cell: satisfaction },
+    { key: 'response', title: t('ratings.response'), number: true, cell: response },
+    { key: 'excluded', title: t('ratings.excluded'), number: true, cell: ({ excluded }) => excluded },
+  ]
+  return (
+    <Answer asked={asked}>
+      {({ trail, all, below }) => (
+        <div className="stack">
+          <Trail trail={trail} hrefOf={hrefOf} />
+          <ul className="rating-figures">
+            <li className="card">
+              {t('ratings.satisfaction')}
+              <b>{satisfaction(all)}</b>
+              <p>{all.given === null ? whyNot : t('ratings.satisfiedOf', { n: all.given.satisfied, of: all.given.rated })}</p>
+              <small>{t('ratings.satisfactionMeans')}</small>
+            </li>
+            <li className="card">
+              {t('ratings.response')}
+              <b>{response(all)}</b>
+              <p>{t('ratings.ratedOf', { n: all.given === null ? '—' : all.given.rated + all.excluded, of: all.closed })}</p>
+              <small>{t('ratings.responseMeans')}</small>
+            </li>
+            <li className="card">
+              {t('ratings.excluded')}
+              <b>{all.excluded}</b>
+              <small>{t('ratings.excludedMeans')}</small>
+            </li>
+          </ul>
+          {all.given !== null && <Given given={all.given} />}
+          {below.length > 0 && <Rows label={t('ratings.place')} columns={columns} rows={below} idOf={({ id }) => id} />}
+          <p className="quiet">{t('ratings.counted')}</p>
+        </div>
+      )}
+    </Answer>
+  )
+}
+
+function Given({ given: { levels, reasons } }: { given: NonNullable<Figures['given']> }) {
+  const t = useT()
+  return (
+    <div className="stack rating-pair">
+      <Rows
+        label={t('ratings.level')}
+        rows={ratingLevels}
+        idOf={String}
+        columns={[
+          { key: 'level', title: t('ratings.level'), cell: (level) => t(ratingLevels.words[level]) },
+          { key: 'count', title: t('ratings.rated'), number: true, cell: (level) => levels[level] },
+        ]}
+      />
+      <Rows
+        label={t('ratings.reason')}
+        rows={ratingReasons}
+        idOf={String}
+        columns={[
+          { key: 'reason', title: t('ratings.reason'), cell: (reason) => t(ratingReasons.words[reason]) },
+          { key: 'good', title: t('ratings.praised'), number: true, cell: (reason) => reasons[reason].good },
+          { key: 'bad', title: t('ratings.faulted'), number: true, cell: (reason) => reasons[reason].bad },
+        ]}
+      />
+    </div>
+  )
+}

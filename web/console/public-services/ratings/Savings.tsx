@@ -1,0 +1,84 @@
+/** The estimate with what it is made of: its parameters, the places below, and within a county each case with its arithmetic. */
+import { numberInParts } from '#contract/core/cases'
+import { countSavings, listSavings } from '#contract/public-services/savings'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation, usePages } from '../../../shared/query.ts'
+import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-services/ratings/translations.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { placeColumn, Trail, type ViewProps } from './Places.tsx'
+
+export function Savings({ input, hrefOf }: ViewProps) {
+  const t = useT()
+  const asked = useOperation(countSavings, input)
+  const sums: Column<{ cases: number; trips: number; fen: number }>[] = [
+    { key: 'cases', title: t('ratings.saved.cases'), number: true, cell: ({ cases }) => cases },
+    { key: 'trips', title: t('ratings.saved.trips'), number: true, cell: ({ trips }) => trips },
+    { key: 'fen', title: t('ratings.saved.amount'), number: true, cell: ({ fen }) => inYuan(fen) },
+  ]
+  return (
+    <Answer asked={asked}>
+      {({ trail, all, costs, below }) => (
+        <div className="stack">
+          <Trail trail={trail} hrefOf={hrefOf} />
+          <ul className="rating-figures">
+            <li className="card">
+              {t('ratings.saved.amount')}
+              <b>{inYuan(all.fen)}</b>
+              <p>{t('ratings.saved.of', { cases: all.cases, trips: all.trips })}</p>
+              <small>{t('ratings.saved.means')}</small>
+            </li>
+          </ul>
+          {costs.length > 0 && (
+            <Rows
+              label={t('ratings.saved.cost')}
+              rows={costs}
+              idOf={({ cost }) => cost.version}
+              columns={[
+                { key: 'source', title: t('ratings.saved.cost'), cell: ({ cost }) => confidenceOf(cost) },
+                { key: 'version', title: t('ratings.saved.version'), cell: ({ cost }) => cost.version },
+                { key: 'fare', title: t('ratings.saved.fare'), number: true, cell: ({ cost }) => inYuan(cost.fare) },
+                { key: 'time', title: t('ratings.saved.time'), number: true, cell: ({ cost }) => inYuan(cost.time) },
+                ...sums,
+              ]}
+            />
+          )}
+          {below.length > 0 && (
+            <Rows
+              label={t('ratings.place')}
+              rows={below}
+              idOf={({ id }) => id}
+              columns={[placeColumn(t('ratings.place'), hrefOf), ...sums]}
+            />
+          )}
+          {all.cases > 0 && (all.opens ? <Cases input={input} /> : <p className="quiet">{t('ratings.saved.further')}</p>)}
+        </div>
+      )}
+    </Answer>
+  )
+}
+
+function Cases({ input }: Pick<ViewProps, 'input'>) {
+  const t = useT()
+  const asked = usePages(listSavings, input)
+  return (
+    <Answer asked={asked}>
+      {({ items }) => (
+        <Rows
+          label={t('ratings.saved.each')}
+          rows={items}
+          idOf={({ id }) => id}
+          more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: () => void asked.fetchNextPage() } : undefined}
+          columns={[
+            { key: 'what', title: t('ratings.saved.each'), cell: ({ words }) => t(words) },
+            { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), spare: true },
+            { key: 'day', title: t('ratings.saved.day'), cell: ({ closedOn }) => closedOn },
+            { key: 'sum', title: t('ratings.saved.arithmetic'), cell: arithmeticOf },
+            { key: 'version', title: t('ratings.saved.version'), cell: ({ cost }) => cost.version, spare: true },
+            { key: 'fen', title: t('ratings.saved.amount'), number: true, cell: ({ fen }) => inYuan(fen) },
+          ]}
+        />
+      )}
+    </Answer>
+  )
+}

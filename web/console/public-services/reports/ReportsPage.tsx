@@ -1,0 +1,197 @@
+/** 随手拍 at a desk: the queue with the first due on top, its map, and beside it numbers and rules. */
+import { Button, Checkbox } from 'antd'
+import { type ReactNode, useState } from 'react'
+import { Link } from 'wouter'
+import type { z } from 'zod'
+import { takeStep } from '#contract/core/cases'
+import { listReports, reportCounts, type ReportRow, reportViews } from '#contract/public-services/dispatch'
+import { categories, type Unit, units } from '#procedures/reports'
+import { call, type Problem } from '../../../shared/client.ts'
+import { showMoment } from '../../../shared/dates.ts'
+import { newId } from '../../../shared/device.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { MapView } from '../../../shared/directory/maps/MapView.tsx'
+import { usePages, useWork } from '../../../shared/query.ts'
+import { marksOf, nameOf, toneOf } from '../../../shared/public-services/reports/marks.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { useUndo } from '../../ui/undo.tsx'
+import { useFilters } from '../../ui/list/filters.tsx'
+import { ListPage } from '../../ui/list/ListPage.tsx'
+import { Mark } from '../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../ui/list/Rows.tsx'
+import { BookPage } from './BookPage.tsx'
+import { Numbers } from './Numbers.tsx'
+import { ReportRecord } from './ReportRecord.tsx'
+
+type Row = z.output<typeof ReportRow>
+const parts = { numbers: Numbers, book: BookPage }
+
+export function ReportsPage() {
+  const t = useT()
+  const { organisationId = '', county = '' } = useSession().post ?? {}
+  // Above the counties there is no queue.
+  const asked = useAddress().get('view') ?? (county.endsWith('00') ? 'numbers' : 'waiting')
+  const Part = Object.entries(parts).find(([name]) => name === asked)?.[1]
+  const view = [...reportViews, ...reportCounts].find((each) => each === asked) ?? 'waiting'
+  const names = [...Object.entries(reportViews.words), ...Object.keys(parts).map((name) => [name, `reports.${name}.title`] as const)]
+  const views = (
+    <div className="toolbar">
+      <nav className="views" aria-label={t('reports.title')}>
+        {[...names, ...Object.entries(reportCounts.words).filter(([name]) => name === view)].map(([name, words]) => (
+          <Link key={name} href={`/reports?view=${name}`} aria-current={name === asked ? 'page' : undefined}>
+            {t(words)}
+          </Link>
+        ))}
+      </nav>
+    </div>
+  )
+  if (Part === undefined) return <Queue key={view} organisationId={organisationId} county={county} view={view} above={views} />
+  return (
+    <div className="beside">
+      <div className="beside-list">
+        {views}
+        <Part organisationId={organisationId} />
+      </div>
+    </div>
+  )
+}
+
+interface QueueProps {
+  organisationId: string
+  county: string
+  view: (typeof reportViews | typeof reportCounts)[number]
+  above: ReactNode
+}
+
+function Queue({ organisationId, county, view, above }: QueueProps) {
+  const t = useT()
+  const tell = useUndo()
+  const filters = useFilters({
+    q: { type: 'text', label: t('reports.search') },
+    category: {
+      type: 'one of',
+      label: t('reports.category'),
+      none: t('reports.anyCategory'),
+      options: categories.map(({ code }) => code),
+      nameOf,
+    },
+    month: { type: 'given', label: t('reports.numbers.month') },
+    area: { type: 'given', label: t('reports.place'), words: t('reports.oneArea') },
+    map: { type: 'yes', is: 'yes', label: t('reports.near.map') },
+  })
+  const { map, ...query } = filters.chosen
+  // Whoever searches does not know where it stands.
+  const shown = query.q !== undefined && view === 'waiting' ? 'all' : view
+  const asked = usePages(listReports, { params: { organisationId }, query: { ...query, view: shown, limit: map === undefined ? 50 : 200 } })
+  const rows = asked.data?.items ?? []
+  const [ticked, setTicked] = useState<readonly string[]>([])
+  const [refused, setRefused] = useState<readonly string[]>([])
+  const chosen = rows.filter(({ id, proposed }) => proposed !== null && ticked.includes(id))
+  // Each goes to the unit that stood in its row, and succeeds or fails by itself.
+  const assigning = useWork(async () => {
+    const failed: string[] = []
+    for (const { id, number, category, ownership, proposed, entries } of chosen) {
+      const body = { step: 'dispatch', answers: { category, ownership, to: proposed }, seen: entries }
+      await call(takeStep, { params: { organisationId, caseId: id, entryId: newId() }, body }).catch(({ message }: Problem) =>
+        failed.push(`${number} ${message}`),
+      )
+    }
+    setRefused(failed)
+    tell(t('reports.assigned', { n: chosen.length - failed.length }))
+  })
+  const columns = useColumns(shown === 'waiting' ? ticked : undefined, setTicked)
+  return (
+    <ListPage
+      label={t('reports.title')}
+      above={above}
+      filters={filters}
+      asked={asked}
+      empty={t('reports.none')}
+      columns={columns}
+      idOf={({ id }) => id}
+      renderActs={() => (
+        <>
+          {chosen.length > 0 && (
+            <Button type="primary" loading={assigning.busy} onClick={() => void assigning.run(undefined)}>
+              {t('reports.assign', { n: chosen.length })}
+            </Button>
+          )}
+          <Button href="/snap?helped" target="_blank">
+            {t('reports.help')}
+          </Button>
+        </>
+      )}
+      beside={{
+        report: (caseId) => ({ title: t('reports.title'), body: <ReportRecord organisationId={organisationId} caseId={caseId} /> }),
+      }}
+    >
+      {refused.map((why) => (
+        <p key={why} className="refusal" role="alert">
+          {why}
+        </p>
+      ))}
+      {map !== undefined && (
+        <div className="report-map">
+          <MapView
+            label={t('reports.near.map')}
+            area={query.area ?? `${county}000000`}
+            marks={marksOf(rows)}
+            onMark={(report) => filters.address.set({ report })}
+          />
+        </div>
+      )}
+    </ListPage>
+  )
+}
+
+/** @param ticked absent where nothing is assigned from the list */
+function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: string[]) => void): Column<Row>[] {
+  const t = useT()
+  const language = useLanguage()
+  return [
+    { key: 'category', title: t('reports.category'), cell: ({ category }) => <b>{nameOf(category)}</b> },
+    { key: 'words', title: t('reports.said'), cell: ({ words }) => <span className="report-words">{words || '—'}</span> },
+    {
+      key: 'place',
+      title: t('reports.place'),
+      spare: true,
+      cell: ({ areaName, address }) => <span className="report-words">{`${areaName} ${address}`}</span>,
+    },
+    { key: 'state', title: t('console.cases.state'), spare: true, cell: (row) => <Mark tone={toneOf(row)}>{t(row.stateWords)}</Mark> },
+    {
+      key: 'unit',
+      title: t('reports.unit'),
+      cell: ({ id, proposed, unitName, mentions, state }) =>
+        proposed === null || ticked === undefined ? (
+          (unitName ?? (mentions && state === 'NEW' ? t('reports.mentions') : '—'))
+        ) : (
+          <Checkbox
+            checked={ticked.includes(id)}
+            onChange={({ target }) => setTicked(target.checked ? [...ticked, id] : ticked.filter((one) => one !== id))}
+          >
+            {t('reports.proposed', { unit: t(units[proposed as Unit]) })}
+          </Checkbox>
+        ),
+    },
+    {
+      key: 'due',
+      title: t('reports.due'),
+      cell: ({ dueAt, late }) =>
+        dueAt === null ? '—' : late ? <Mark tone="late">{showMoment(dueAt, language)}</Mark> : showMoment(dueAt, language),
+    },
+    {
+      key: 'more',
+      title: t('reports.besides'),
+      spare: true,
+      cell: ({ others, repeats, reopened }) =>
+        [
+          reopened && t(reportCounts.words.reopened),
+          others > 0 && t('reports.others', { n: others }),
+          repeats > 0 && t('reports.repeats', { n: repeats + 1 }),
+        ]
+          .filter(Boolean)
+          .join(' · '),
+    },
+  ]
+}

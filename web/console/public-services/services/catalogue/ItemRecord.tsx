@@ -1,0 +1,144 @@
+/** One item: all its elements as they hold today, its versions with what each changed, and the way to suspend or cancel it. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { getItemRecord } from '#contract/public-services/catalogue'
+import type { ReturnsOf } from '#contract/operation'
+import { getItem } from '#contract/public-services/services'
+import { itemStatuses } from '#procedures/services'
+import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { useToday } from '../../../ui/field/today.ts'
+import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { useMay } from '../../../ui/permissions.ts'
+import { Facts } from '../../../ui/list/Facts.tsx'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { Amending } from './Amending.tsx'
+
+type Whole = ReturnsOf<typeof getItemRecord>
+
+/** @param keeperId the agency in which whoever looks may amend the catalogue */
+export function ItemRecord({ code, keeperId }: { code: string; keeperId: string | undefined }) {
+  const say = useSay()
+  const asked = useOperation(getItemRecord, { params: { code } })
+  return (
+    <Answer asked={asked}>
+      {(whole) => (
+        <>
+          {whole.begun && <Ways code={code} isOffered={whole.status === 'IN_USE'} />}
+          <Facts facts={whole.elements.map(({ head, says }) => [say(head), say(says)] as const)} />
+          {whole.lists
+            .filter(({ entries }) => entries.length > 0)
+            .map(({ head, entries }) => (
+              <section key={head.zh} aria-label={say(head)}>
+                <h3>{say(head)}</h3>
+                <ul className="points">
+                  {entries.map(({ name, facts }) => (
+                    <li key={name.zh}>
+                      {say(name)}
+                      <div className="quiet">{facts.map(say).join(' · ')}</div>
+                    </li>
+                  ))}
+                </ul>
+              </section>
+            ))}
+          <Versions {...whole} />
+          {keeperId !== undefined && <Status agencyId={keeperId} rows={whole.rows} />}
+        </>
+      )}
+    </Answer>
+  )
+}
+
+/** One thing in life has no elements of its own: it changes with its items. */
+export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: string) => void }) {
+  const t = useT()
+  const say = useSay()
+  const asked = useOperation(getItem, { params: { code }, query: {} })
+  return (
+    <Answer asked={asked}>
+      {({ about, parts, status }) => (
+        <>
+          <Ways code={code} isOffered={status === 'IN_USE'} />
+          <p>{say(about)}</p>
+          <section aria-label={t('catalogue.parts')}>
+            <h3>{t('catalogue.parts')}</h3>
+            <ul className="plain">
+              {parts.map((part) => (
+                <li key={part.code}>
+                  <Button type="link" onClick={() => onOpen(part.code)}>
+                    {say(part.name)}
+                  </Button>
+                </li>
+              ))}
+            </ul>
+          </section>
+        </>
+      )}
+    </Answer>
+  )
+}
+
+function Ways({ code, isOffered }: { code: string; isOffered: boolean }) {
+  const t = useT()
+  const handlesCases = useMay()('handle:case')
+  return (
+    <p className="buttons">
+      {isOffered && handlesCases && <Link href={`/cases?new=${code}`}>{t('catalogue.apply')}</Link>}
+      <a href={`/services/${code}`} target="_blank" rel="noreferrer">
+        {t('catalogue.guide')}
+      </a>
+    </p>
+  )
+}
+
+function Versions({ version: shown, versions }: Whole) {
+  const today = useToday()
+  const t = useT()
+  const say = useSay()
+  return (
+    <section aria-label={t('catalogue.versions')}>
+      <h3>{t('catalogue.versions')}</h3>
+      <ul className="plain catalogue-entries">
+        {versions.map(({ version, from, source, difference }, n) => {
+          const stands = versions[n - 1]?.from === from ? 'replaced' : from > today ? 'ahead' : version === shown ? 'holds' : 'past'
+          return (
+            <li key={version}>
+              <p className="apart">
+                <b>{t('catalogue.version', { version, day: from })}</b>
+                <Mark tone={stands === 'holds' ? 'ok' : stands === 'ahead' ? 'wait' : 'calm'}>{t(`catalogue.stands.${stands}`)}</Mark>
+              </p>
+              <ul className="points">
+                {difference.map((one) => (
+                  <li key={one.zh}>{say(one)}</li>
+                ))}
+              </ul>
+              <p className="quiet">{source === null ? t('catalogue.shipped') : t('catalogue.laidDown', { source })}</p>
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}
+
+/** Another status is a version that differs in nothing else. */
+function Status({ agencyId, rows }: { agencyId: string; rows: Whole['rows'] }) {
+  const t = useT()
+  const [next, setNext] = useState<(typeof itemStatuses)[number]>()
+  if (next !== undefined) {
+    const changed = rows.map((row) => (row.part === 'item' ? { ...row, cells: { ...row.cells, status: next } } : row))
+    return <Amending agencyId={agencyId} items={[changed]} act={t(`catalogue.to.${next}`)} onLeave={() => setNext(undefined)} />
+  }
+  return (
+    <div className="buttons">
+      {itemStatuses
+        .filter((status) => itemStatuses.words[status].zh !== rows[0]?.cells['status'])
+        .map((status) => (
+          <Button key={status} onClick={() => setNext(status)}>
+            {t(`catalogue.to.${status}`)}
+          </Button>
+        ))}
+    </div>
+  )
+}

@@ -1,0 +1,57 @@
+/** The filters and columns of a list of items. */
+import type { ReturnsOf } from '#contract/operation'
+import type { listItems } from '#contract/public-services/services'
+import type { Vocabulary } from '#contract/vocabulary'
+import { categories, itemLevels, itemStatuses, itemTypes } from '#procedures/services'
+import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useFilters } from '../../../ui/list/filters.tsx'
+import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import type { Column } from '../../../ui/list/Rows.tsx'
+
+type Row = ReturnsOf<typeof listItems>['items'][number]
+
+export function useItemFilters() {
+  const t = useT()
+  return useFilters({
+    q: { type: 'text', label: t('catalogue.search') },
+    category: { type: 'one of', label: t('catalogue.category'), none: t('catalogue.anyCategory'), options: categories },
+    type: { type: 'one of', label: t('catalogue.type'), none: t('catalogue.anyType'), options: itemTypes },
+    level: { type: 'one of', label: t('catalogue.level'), none: t('catalogue.anyLevel'), options: itemLevels },
+  })
+}
+
+export function useItemColumns(): Column<Row>[] {
+  const t = useT()
+  const say = useSay()
+  const called = ({ words }: Vocabulary, value: string | null) => t(words[value ?? ''] ?? { zh: '—', en: '—' })
+  return [
+    {
+      key: 'name',
+      title: t('catalogue.name'),
+      cell: ({ name, example }) => (
+        <>
+          <b>{say(name)}</b> {example && <span className="tag">{t('catalogue.example')}</span>}
+        </>
+      ),
+    },
+    { key: 'category', title: t('catalogue.category'), cell: ({ category }) => called(categories, category), spare: true },
+    { key: 'type', title: t('catalogue.type'), cell: ({ type }) => (type === null ? t('catalogue.life') : called(itemTypes, type)) },
+    { key: 'level', title: t('catalogue.level'), cell: ({ level }) => called(itemLevels, level), spare: true },
+    {
+      key: 'kind',
+      title: t('catalogue.kind'),
+      cell: ({ instant }) => t(instant ? 'catalogue.instant' : 'catalogue.promised'),
+      spare: true,
+    },
+    { key: 'version', title: t('catalogue.versions'), cell: ({ version }) => version, number: true, spare: true },
+    {
+      key: 'status',
+      title: t('catalogue.status'),
+      cell: ({ status }) => (
+        <Mark tone={status === 'IN_USE' ? 'ok' : status === 'CANCELLED' ? 'calm' : 'wait'}>
+          {status === 'AHEAD' ? t('catalogue.stands.ahead') : called(itemStatuses, status)}
+        </Mark>
+      ),
+    },
+  ]
+}

@@ -1,0 +1,78 @@
+/** 上门清单: house by house what the agent fetches and brings. A line opens its case, and goes when the step is taken there; on paper it has a box to tick. */
+import type { ReturnsOf } from '#contract/operation'
+import { errands, listRound } from '#contract/public-services/services'
+import { showDay } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import '../../../../shared/public-services/stations/translations.ts'
+import { CaseRecord } from '../../../core/cases/CaseRecord.tsx'
+import { useToday } from '../../../ui/field/today.ts'
+import { ListPage } from '../../../ui/list/ListPage.tsx'
+import type { Column } from '../../../ui/list/Rows.tsx'
+import './round.css'
+
+type Errand = ReturnsOf<typeof listRound>['items'][number]
+
+function useColumns(): Column<Errand>[] {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const today = useToday()
+  return [
+    {
+      key: 'house',
+      title: t('stations.round.house'),
+      cell: ({ house, name, phone }) => (
+        <div className="errand">
+          <b>{house}</b>
+          <span>
+            {name} {phone !== '' && <a href={`tel:${phone}`}>{phone}</a>}
+          </span>
+        </div>
+      ),
+    },
+    {
+      key: 'errand',
+      title: t('stations.round.errand'),
+      cell: ({ errand, words, what }) => (
+        <div className="errand errand-to-tick">
+          <b>{t(errands.words[errand])}</b>
+          <span>{[errand === 'COLLECT' || errand === 'DELIVER' ? say(words) : '', say(what)].filter(Boolean).join(' · ')}</span>
+        </div>
+      ),
+    },
+    {
+      key: 'due',
+      title: t('stations.round.due'),
+      spare: true,
+      cell: ({ due }) => due !== null && <span className={due < today ? 'late' : undefined}>{showDay(due, language)}</span>,
+    },
+  ]
+}
+
+export function RoundPage() {
+  const t = useT()
+  const language = useLanguage()
+  const today = useToday()
+  const organisationId = useSession().post?.organisationId ?? ''
+  const asked = useOperation(listRound, { params: { organisationId } })
+  const items = asked.data?.items ?? []
+  const columns = useColumns()
+  return (
+    <ListPage
+      label={t('console.page.round')}
+      note={t('stations.round.note')}
+      totals={asked.data && t('stations.round.sum', { n: new Set(items.map(({ house }) => house)).size, things: items.length })}
+      asked={asked}
+      empty={t('stations.round.none')}
+      columns={columns}
+      idOf={({ id }) => id}
+      beside={{
+        case: (caseId) => ({ title: t('console.page.round'), body: <CaseRecord organisationId={organisationId} caseId={caseId} /> }),
+      }}
+    >
+      <p className="on-paper">{t('stations.round.printed', { day: showDay(today, language) })}</p>
+    </ListPage>
+  )
+}

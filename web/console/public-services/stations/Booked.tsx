@@ -1,0 +1,55 @@
+/** Who has booked for today and has not come yet. One press says that they have, and gives them their number. */
+import { Link } from 'wouter'
+import { listCases, takeStep } from '#contract/core/cases'
+import { call } from '../../../shared/client.ts'
+import { dayOf } from '../../../shared/dates.ts'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Refusal } from '../../ui/field/Field.tsx'
+
+interface BookedProps {
+  organisationId: string
+  act: (work: () => Promise<void>) => void
+  give: (lane: 'FIRST' | 'BOOKED') => Promise<void>
+}
+
+export function Booked({ organisationId, act, give }: BookedProps) {
+  const t = useT()
+  // The first due stand first, so today's are on the first page.
+  const asked = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', procedure: 'appointment', limit: 200 } })
+  const rows = ['MORNING', 'AFTERNOON'].flatMap(
+    (half) => asked.data?.items.filter(({ state, due }) => state === half && due === dayOf(new Date())) ?? [],
+  )
+  async function come({ id, entries, said }: (typeof rows)[number]) {
+    await call(takeStep, { params: { organisationId, caseId: id, entryId: newId() }, body: { step: 'came', seen: entries, answers: {} } })
+    await give(said['first'] === true ? 'FIRST' : 'BOOKED')
+    await asked.refetch()
+  }
+  return (
+    <section className="card" aria-labelledby="booked">
+      <div className="apart">
+        <h2 id="booked">{t('stations.queue.booked')}</h2>
+        <Link href="/cases?new=appointment">{t('stations.queue.book')}</Link>
+      </div>
+      {asked.error?.code === 'OFFLINE' ? <p className="quiet">{t('stations.queue.noneBookedAway')}</p> : <Refusal problem={asked.error} />}
+      {asked.data !== undefined && rows.length === 0 && <p className="quiet">{t('stations.queue.noneBooked')}</p>}
+      <ul>
+        {rows.map((row) => {
+          const { who, what, first } = row.said as { who: string; what?: string; first: boolean }
+          return (
+            <li key={row.id} className="apart">
+              <span>
+                {t(`stations.queue.half.${row.state}`)} <b>{who}</b> {first && <span className="tag">{t('stations.queue.first')}</span>}{' '}
+                <span className="quiet">{what}</span>
+              </span>
+              <button type="button" className="button outline" onClick={() => act(() => come(row))}>
+                {t('stations.queue.came')}
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}

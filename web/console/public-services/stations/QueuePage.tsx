@@ -1,0 +1,167 @@
+/** 排队叫号: numbers are given and called with one key each; today's appointments stand beside them. It goes on without a network. */
+import { useEffect, useEffectEvent, useState } from 'react'
+import { Link } from 'wouter'
+import { callActs, lanes, mostDesks } from '#contract/public-services/stations'
+import { showDay } from '../../../shared/dates.ts'
+import { currentLanguage, useLanguage, useT, word } from '../../../shared/i18n.ts'
+import { useSession } from '../../../shared/session.tsx'
+import '../../../shared/public-services/stations/translations.ts'
+import { Choice } from '../../ui/field/Choice.tsx'
+import { Refusal } from '../../ui/field/Field.tsx'
+import { useAddress } from '../../ui/address.ts'
+import { Answer } from '../../ui/QueryBoundary.tsx'
+import { Booked } from './Booked.tsx'
+import { useQueue } from './useQueue.ts'
+import './queue.css'
+
+type Lane = (typeof lanes)[number]
+type Act = (typeof callActs)[number]
+
+const desks = Array.from({ length: mostDesks }, (_, n) => String(n + 1))
+const takingKeys: Record<Lane, string> = { USUAL: '1', FIRST: '2', BOOKED: '3' }
+const callingKeys = [
+  ['NEXT', 'N'],
+  ['AGAIN', 'R'],
+  ['SKIP', 'S'],
+] as const
+
+/** For those who do not read, through the loudspeaker of this computer, where it has a voice. */
+function announce(called: { number: number; desk: number }): void {
+  if (!('speechSynthesis' in window)) return
+  const said = new SpeechSynthesisUtterance(word('stations.calling', called))
+  said.lang = currentLanguage() === 'zh' ? 'zh-CN' : 'en'
+  speechSynthesis.cancel()
+  speechSynthesis.speak(said)
+}
+
+export function QueuePage() {
+  const t = useT()
+  const language = useLanguage()
+  const address = useAddress()
+  const organisationId = useSession().post?.organisationId ?? ''
+  const desk = Number(desks.find((each) => each === address.get('desk')) ?? 1)
+  const { asked, isAlone, busy, problem, act, take, callAt } = useQueue(organisationId)
+  const serving = asked.data?.called.find((one) => one.desk === desk)?.number ?? null
+  const [given, setGiven] = useState<{ number: number; ahead: number }>()
+  const give = async (lane: Lane) => setGiven(await take(lane))
+  const callFor = async (what: Act, number = serving) => {
+    const now = (await callAt({ act: what, desk, number })).called.find((one) => one.desk === desk)
+    if (now !== undefined && what !== 'BACK') announce(now)
+  }
+  const taking = (['USUAL', 'FIRST', 'BOOKED'] as const).map((lane) => ({
+    key: takingKeys[lane],
+    name: t(lanes.words[lane]),
+    work: () => give(lane),
+  }))
+  const calling = callingKeys.map(([what, key]) => ({ key, name: t(callActs.words[what]), work: () => callFor(what) }))
+  const onKey = useEffectEvent((event: KeyboardEvent) => {
+    const isTyping = event.target instanceof Element && event.target.closest('input, textarea, select, dialog, [role=dialog]') !== null
+    const pressed = [...taking, ...calling].find(({ key }) => key === event.key.toUpperCase())
+    if (pressed !== undefined && !(isTyping || event.ctrlKey || event.altKey || event.metaKey || event.repeat)) act(pressed.work)
+  })
+  useEffect(() => {
+    const listener = (event: KeyboardEvent) => onKey(event)
+    document.addEventListener('keydown', listener)
+    return () => document.removeEventListener('keydown', listener)
+  }, [])
+  const buttons = (all: typeof taking | typeof calling) => (
+    <div className="buttons">
+      {all.map(({ key, name, work }) => (
+        <button
+          key={key}
+          type="button"
+          className={key === 'N' ? 'button' : 'button outline'}
+          aria-keyshortcuts={key}
+          aria-busy={busy}
+          onClick={() => act(work)}
+        >
+          {name} <kbd aria-hidden="true">{key}</kbd>
+        </button>
+      ))}
+    </div>
+  )
+  return (
+    <Answer asked={asked}>
+      {({ waiting, missed, mostAhead, days }) => (
+        <div className="page queue">
+          {isAlone && (
+            <p className="note" role="status">
+              {t('stations.queue.alone')}
+            </p>
+          )}
+          <section className="card" aria-labelledby="calling">
+            <div className="apart">
+              <h2 id="calling">{t('stations.queue.serving')}</h2>
+              <Choice
+                aria-label={t('stations.queue.desk')}
+                value={String(desk)}
+                options={desks}
+                nameOf={(n) => t('stations.desk', { n })}
+                onChoose={(n) => address.set({ desk: n })}
+              />
+            </div>
+            <p className="queue-number" role="status">
+              {serving === null ? <small>{t('stations.queue.nobody')}</small> : t('stations.number', { n: serving })}
+            </p>
+            {buttons(calling)}
+          </section>
+          <section className="card" aria-labelledby="taking">
+            <h2 id="taking">{t('stations.queue.take')}</h2>
+            <p className="queue-number" role="status">
+              {given && t('stations.number', { n: given.number })}{' '}
+              <small>{given ? t('stations.queue.ahead', { n: given.ahead }) : t('stations.queue.takeNote')}</small>
+            </p>
+            {buttons(taking)}
+          </section>
+          <Refusal problem={problem} />
+          <section className="card" aria-labelledby="waiting">
+            <h2 id="waiting">{t('stations.waiting', { n: waiting.length })}</h2>
+            <ol>
+              {waiting.map(({ number, lane, due }) => (
+                <li key={number}>
+                  <b>{t('stations.number', { n: number })}</b> {lane !== 'USUAL' && <span className="tag">{t(lanes.words[lane])}</span>}{' '}
+                  {due && <span className="quiet">{t('stations.queue.due')}</span>}
+                </li>
+              ))}
+            </ol>
+            <div className="buttons">
+              {missed.map((number) => (
+                <button key={number} type="button" className="button outline" onClick={() => act(() => callFor('BACK', number))}>
+                  {t('stations.queue.back', { n: number })}
+                </button>
+              ))}
+            </div>
+            <p className="quiet">{t('stations.queue.order', { n: mostAhead })}</p>
+          </section>
+          <Booked organisationId={organisationId} act={act} give={give} />
+          <footer className="stack">
+            <p className="buttons">
+              <Link href={`/governing?kind=handover&new=yes${leftToDo(waiting, missed)}`}>{t('stations.queue.handOver')}</Link>
+              <a href={`/screen/stations/${organisationId}`} target="_blank" rel="noreferrer">
+                {t('stations.screen.title')}
+              </a>
+              <a href={`/kiosk/${organisationId}`} target="_blank" rel="noreferrer">
+                {t('stations.kiosk.title')}
+              </a>
+              <a href={`/stations/${organisationId}`} target="_blank" rel="noreferrer">
+                {t('stations.queue.page')}
+              </a>
+            </p>
+            <p className="quiet">
+              {[
+                t('stations.queue.kept'),
+                ...days.map(({ day, taken }) => t('stations.queue.day', { day: showDay(day, language), n: taken })),
+              ].join(' · ')}
+            </p>
+          </footer>
+        </div>
+      )}
+    </Answer>
+  )
+}
+
+/** Fills in what the next shift finds waiting. */
+function leftToDo(waiting: readonly { number: number }[], missed: readonly number[]): string {
+  const numbers = [...waiting.map(({ number }) => number), ...missed].join(word('shared.confirmers.and'))
+  return numbers === '' ? '' : `&say.left=${encodeURIComponent(word('stations.queue.left', { numbers }))}`
+}

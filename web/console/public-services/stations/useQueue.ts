@@ -1,0 +1,129 @@
+/**
+ * The queue behind its page. The platform keeps it, or the station node. Where neither answers this computer goes on from what it saw last, and hands its
+ * queue back when it can (docs/adr/0031).
+ */
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import type { BodyOf } from '#contract/operation'
+import { allTaken, type Kept, onDay, type Queue, withCall, withTicket } from '#contract/public-services/queue'
+import { callTicket, getQueue, putQueue, putTicket } from '#contract/public-services/stations'
+import { call, Problem } from '../../../shared/client.ts'
+import { dayOf } from '../../../shared/dates.ts'
+import { keep, kept, newId } from '../../../shared/device.ts'
+import { currentLanguage } from '../../../shared/i18n.ts'
+import { syncNow } from '../../../shared/offline/syncState.ts'
+import { inTime } from '../../../shared/offline/transport.ts'
+
+/** Between two questions, and how long somebody at the window waits for an answer. */
+const [againMilliseconds, patienceMilliseconds] = [5000, 5000]
+
+interface Seen {
+  officeId: string
+  queue: Kept
+  /** It was changed here, and nobody else knows. */
+  isUnsent: boolean
+}
+
+const isAway = (error: unknown) => error instanceof Problem && (error.code === 'OFFLINE' || error.status >= 500)
+
+export function useQueue(officeId: string) {
+  const params = { organisationId: officeId }
+  const [queue, setQueue] = useState<Queue>()
+  const [error, setError] = useState<Problem | null>(null)
+  const [problem, setProblem] = useState<Problem | null>(null)
+  const [isAlone, setAlone] = useState(false)
+  const [busy, setBusy] = useState(false)
+  /** Counts what was done, so that an answer to an earlier question undoes nothing. */
+  const done = useRef(0)
+
+  function seen() {
+    const last = JSON.parse(kept('queue') ?? 'null') as Seen | null
+    const today = dayOf(new Date(Date.now() + (syncNow().offsetMs ?? 0)))
+    return last?.officeId === officeId ? { queue: onDay(last.queue, today), isUnsent: last.isUnsent } : undefined
+  }
+
+  function see(now: Queue, alone: boolean, isUnsent = alone): Queue {
+    keep('queue', JSON.stringify({ officeId, queue: now, isUnsent } satisfies Seen))
+    setQueue(now)
+    setAlone(alone)
+    setError(null)
+    return now
+  }
+
+  async function look(): Promise<void> {
+    const [before, last, signal] = [done.current, seen(), inTime(patienceMilliseconds)]
+    try {
+      const now = await (last?.isUnsent === true
+        ? call(putQueue, { params, body: last.queue.today }, signal)
+        : call(getQueue, { params }, signal))
+      if (before === done.current) see(now, false)
+    } catch (why) {
+      if (before !== done.current) return
+      if (isAway(why) && last !== undefined) see(last.queue, true, last.isUnsent)
+      else setError(why as Problem)
+    }
+  }
+  const lookAgain = useEffectEvent(look)
+  useEffect(() => {
+    const again = () => void lookAgain()
+    again()
+    const timer = setInterval(again, againMilliseconds)
+    window.addEventListener('online', again)
+    return () => {
+      clearInterval(timer)
+      window.removeEventListener('online', again)
+    }
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- at once for another office
+  }, [officeId])
+
+  /** A call whose answer was lost is done here too, with the same result, and handing back makes the two one. */
+  async function thereOrHere<T>(there: (signal: AbortSignal) => Promise<T>, here: (last: Queue) => T): Promise<T> {
+    const last = seen()
+    done.current += 1
+    try {
+      return last !== undefined && (isAlone || last.isUnsent) ? here(last.queue) : await there(inTime(patienceMilliseconds))
+    } catch (why) {
+      if (!isAway(why) || last === undefined) throw why
+      return here(last.queue)
+    } finally {
+      done.current += 1
+    }
+  }
+
+  return {
+    asked: { data: error === null ? queue : undefined, error, refetch: look, dataUpdatedAt: 0 },
+    isAlone,
+    busy,
+    problem,
+    /** One thing at a time. @param work throws only a Problem */
+    act(this: void, work: () => Promise<void>): void {
+      if (busy) return
+      setBusy(true)
+      setProblem(null)
+      void work()
+        .catch(setProblem)
+        .finally(() => setBusy(false))
+    },
+    take(this: void, lane: BodyOf<typeof putTicket>['lane']) {
+      const ticketId = newId()
+      return thereOrHere(
+        async (signal) => {
+          const given = await call(putTicket, { params: { ...params, ticketId }, body: { lane } }, signal)
+          // The number is told only once it is in the queue that this computer would go on from.
+          see(await call(getQueue, { params }, signal), false)
+          return given
+        },
+        (last) => {
+          const taken = withTicket(last, ticketId, lane)
+          if (taken === undefined) throw new Problem('WRONG_STATE', 409, allTaken[currentLanguage()])
+          see(taken[0], true)
+          return taken[1]
+        },
+      )
+    },
+    callAt: (body: BodyOf<typeof callTicket>) =>
+      thereOrHere(
+        async (signal) => see(await call(callTicket, { params, body }, signal), false),
+        (last) => see(withCall(last, body), true),
+      ),
+  }
+}

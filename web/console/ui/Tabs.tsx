@@ -1,0 +1,22 @@
+import { useLocation } from 'wouter'
+import { useT } from '../../shared/i18n.ts'
+import { areaOf, pageAt, pathOf } from './areas.ts'
+import { Links } from './Links.tsx'
+import { usePages } from './permissions.ts'
+
+/** The pages of the work area one is in. One page alone needs none. */
+export function Tabs({ organisationId = '' }: { organisationId?: string }) {
+  const t = useT()
+  const pagesOf = usePages()
+  const [path] = useLocation()
+  const here = pageAt(path)
+  const pages = pagesOf(areaOf(here))
+  if (pages.length < 2) return null
+  const links = pages.map((page) => ({
+    key: page,
+    href: pathOf(page, organisationId),
+    name: t(`console.page.${page}`),
+    current: page === here,
+  }))
+  return <Links className="tabs" label={t('console.pages')} links={links} />
+}

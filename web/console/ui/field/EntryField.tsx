@@ -1,0 +1,59 @@
+/** Something on record as an answer: an entry of a register, or a case that is shown; what is near first. */
+import { CaretDownOutlined } from '@ant-design/icons'
+import { Select } from 'antd'
+import { useState } from 'react'
+import { listChoices } from '#contract/core/publicCases'
+import type { Chosen } from '#procedures'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useAddress } from '../address.ts'
+import { showOption } from './OrganisationField.tsx'
+
+interface EntryFieldProps {
+  /** The procedure and its question. */
+  code: string
+  name: string
+  value: Chosen | undefined
+  onEntry: (value: Chosen | undefined) => void
+  id?: string
+  'aria-invalid'?: boolean
+  'aria-describedby'?: string | undefined
+}
+
+export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldProps) {
+  const t = useT()
+  const say = useSay()
+  const caseId = useAddress().get('case')
+  const [q, setQ] = useState('')
+  const found = useOperation(
+    listChoices,
+    { params: { code, field: name }, query: { ...(q && { q }), ...(caseId && { caseId }) } },
+    { keep: true },
+  )
+  const items = found.data?.items ?? []
+  const options = items.map(({ organisationName, reason, ...entry }) => ({
+    value: entry.entryId,
+    label: entry.name,
+    trail: [organisationName, reason && say(reason)].filter(Boolean).join(' · '),
+    entry,
+  }))
+  const chosen =
+    value === undefined || items.some(({ entryId }) => entryId === value.entryId)
+      ? []
+      : [{ value: value.entryId, label: value.name, trail: '', entry: value }]
+  return (
+    <Select
+      {...rest}
+      showSearch={{ filterOption: false, onSearch: setQ }}
+      allowClear
+      suffixIcon={<CaretDownOutlined aria-hidden />}
+      value={value?.entryId ?? null}
+      placeholder={t('console.cases.find')}
+      notFoundContent={found.error?.message ?? t('console.cases.notFound')}
+      options={[...chosen, ...options]}
+      optionRender={showOption}
+      // As it stood in the list when it was pressed: what is found for the next letters may have come meanwhile.
+      onChange={(_id, option) => onEntry((option as (typeof options)[number] | undefined)?.entry)}
+    />
+  )
+}

@@ -1,0 +1,57 @@
+/** A question with its answer field and, underneath, the platform's sentence when the answer is not right. */
+import { cloneElement, type ReactElement, type ReactNode, useId } from 'react'
+import { Link } from 'wouter'
+import type { Problem } from '../../../shared/client.ts'
+import { useT } from '../../../shared/i18n.ts'
+
+interface FieldProps {
+  label: string
+  /** What is wrong, if something is. */
+  wrong?: string | undefined
+  /** A word of help; stays in sight. */
+  hint?: ReactNode
+  /** Takes the whole row. */
+  wide?: boolean
+  children: ReactElement<{ id?: string; 'aria-invalid'?: boolean; 'aria-describedby'?: string | undefined; status?: string }>
+}
+
+export function Field({ label, wrong, hint, wide, children }: FieldProps) {
+  const id = useId()
+  const described = [wrong === undefined ? '' : `${id}-wrong`, hint === undefined ? '' : `${id}-hint`].filter(Boolean).join(' ')
+  return (
+    <div className="field" data-wide={wide ? '' : undefined} data-wrong={wrong === undefined ? undefined : ''}>
+      <label htmlFor={id}>{label}</label>
+      {cloneElement(children, { id, 'aria-invalid': wrong !== undefined, 'aria-describedby': described === '' ? undefined : described })}
+      {hint !== undefined && (
+        <p className="hint" id={`${id}-hint`}>
+          {hint}
+        </p>
+      )}
+      {wrong !== undefined && (
+        <p className="wrong" id={`${id}-wrong`} role="alert">
+          {wrong}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Why something was not done, once, above the button that did not do it; what belongs to a field stands there. */
+export function Refusal({ problem, except = [] }: { problem: Problem | null | undefined; except?: readonly string[] }) {
+  const t = useT()
+  if (!problem) return null
+  const isElsewhere = ({ path }: { path: string }) => except.some((start) => path.startsWith(start))
+  const said = new Set([problem.message, ...problem.fields.filter((field) => !isElsewhere(field)).map((field) => field.message)])
+  for (const { message } of problem.fields.filter(isElsewhere)) said.delete(message)
+  if (said.size === 0) return null
+  // What waits for another person has not been refused.
+  const isWaiting = problem.code === 'AGREEMENT_NEEDED'
+  return (
+    <div className={isWaiting ? 'handed-in' : 'refusal'} role={isWaiting ? 'status' : 'alert'}>
+      {[...said].map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+      {isWaiting && <Link href="/me/agreements">{t('shared.agreements.see')}</Link>}
+    </div>
+  )
+}

@@ -1,0 +1,58 @@
+import { useId } from 'react'
+import type { Attached } from '#procedures'
+import { useSent } from '../../../shared/core/cases/useSent.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useUndo } from '../undo.tsx'
+import { Refusal } from './Field.tsx'
+
+interface FilesProps {
+  files: Attached[]
+  onFiles: (files: Attached[]) => void
+  /** Said above, where no label does. */
+  title?: string
+}
+
+/** Papers that belong to a record or an answer. */
+export function Files({ files, onFiles, title }: FilesProps) {
+  const t = useT()
+  const say = useUndo()
+  const id = useId()
+  const { send, sending, refused } = useSent(files, onFiles)
+  return (
+    <section className="files" aria-label={title ?? t('console.files.title')}>
+      {title !== undefined && <h4>{title}</h4>}
+      <ul className="chips">
+        {files.map((file) => (
+          <li key={file.fileId}>
+            {file.name}
+            <button
+              type="button"
+              aria-label={t('console.removeNamed', { name: file.name })}
+              onClick={() => {
+                onFiles(files.filter(({ fileId }) => fileId !== file.fileId))
+                say(t('console.files.removed', { name: file.name }), () => onFiles(files))
+              }}
+            >
+              ×
+            </button>
+          </li>
+        ))}
+      </ul>
+      <label className="link" htmlFor={id}>
+        {t('console.files.add')}
+      </label>
+      <input
+        id={id}
+        className="unseen"
+        type="file"
+        multiple
+        onChange={(event) => {
+          void send([...(event.target.files ?? [])])
+          event.target.value = ''
+        }}
+      />
+      {sending !== undefined && <p role="status">{t('console.files.sending', sending)}</p>}
+      <Refusal problem={refused} />
+    </section>
+  )
+}

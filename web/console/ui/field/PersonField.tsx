@@ -1,0 +1,72 @@
+/** A member, found by name, pinyin or initials inside an organisation. */
+import { CaretDownOutlined } from '@ant-design/icons'
+import { type RefSelectProps, Select } from 'antd'
+import { useEffect, useRef, useState } from 'react'
+import { listMembers } from '#contract/directory/members'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+
+export interface Person {
+  id: string
+  name: string
+}
+
+interface PersonFieldProps {
+  organisationId: string
+  value: Person | null
+  /** Said where nobody is found, when somebody from elsewhere cannot be meant. */
+  none?: string
+  onPerson: (person: Person | null) => void
+  id?: string
+  'aria-label'?: string
+  'aria-invalid'?: boolean
+  'aria-describedby'?: string | undefined
+}
+
+export function PersonField({ organisationId, value, none, onPerson, ...rest }: PersonFieldProps) {
+  const t = useT()
+  const select = useRef<RefSelectProps>(null)
+  /** What is typed and stands for nobody yet; it stays in sight when the list closes, which would empty the field. */
+  const [q, setQ] = useState('')
+  const closing = useRef(false)
+  const found = useOperation(listMembers, { params: { organisationId }, query: { q, limit: 30 } }, { keep: true })
+  const people = found.data?.items ?? []
+  // Among the people of many branches the name alone does not say who it is.
+  const options = people.map((person) => ({
+    value: person.id,
+    label: [person.name, ...(person.organisationId === organisationId ? [] : [person.organisationName])].join(' · '),
+  }))
+  const shown = value !== null && !people.some(({ id }) => id === value.id) ? [{ value: value.id, label: value.name }, ...options] : options
+  // A name that is nobody's is not sent without it: the form asks first (`reportValidity`).
+  useEffect(() => {
+    const input = select.current?.nativeElement.querySelector('input')
+    const field = input?.labels?.[0]?.textContent ?? rest['aria-label'] ?? ''
+    input?.setCustomValidity(q === '' ? '' : t('console.person.unknown', { field, name: q }))
+  })
+
+  function search(text: string) {
+    if (text !== '' || !closing.current) setQ(text)
+    closing.current = false
+  }
+
+  return (
+    <Select
+      {...rest}
+      ref={select}
+      showSearch={{ filterOption: false, searchValue: q, onSearch: search }}
+      onOpenChange={(open) => (closing.current = !open && q !== '')}
+      onSelect={() => setQ('')}
+      status={q !== '' && found.data?.items.length === 0 ? 'error' : ''}
+      allowClear
+      suffixIcon={<CaretDownOutlined aria-hidden />}
+      value={value?.id ?? null}
+      placeholder={t('console.person.placeholder')}
+      notFoundContent={found.error?.message ?? none ?? t('console.person.none')}
+      options={shown}
+      onChange={(id: string | undefined) => {
+        const name = people.find((person) => person.id === id)?.name
+        onPerson(id === undefined || name === undefined ? null : { id, name })
+      }}
+    />
+  )
+}

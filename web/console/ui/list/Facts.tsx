@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react'
+import { linked } from '../../../shared/linked.tsx'
+
+/** Names and what stands for them; what is not known is a dash. */
+export function Facts({ facts }: { facts: readonly (readonly [name: string, value: ReactNode] | false)[] }) {
+  return (
+    <dl className="facts">
+      {facts.map(
+        (fact) =>
+          fact !== false && (
+            <div key={fact[0]}>
+              <dt>{fact[0]}</dt>
+              <dd>{fact[1] === null || fact[1] === false || fact[1] === '' || fact[1] === undefined ? '—' : linked(fact[1])}</dd>
+            </div>
+          ),
+      )}
+    </dl>
+  )
+}

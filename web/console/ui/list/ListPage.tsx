@@ -1,0 +1,122 @@
+/** A list page: filters, what can be done, the rows, and what stands open beside them. All but the rows is kept in the address. */
+import { PlusOutlined } from '@ant-design/icons'
+import { Button } from 'antd'
+import type { ReactNode } from 'react'
+import { showExactly } from '../../../shared/dates.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { useAddress } from '../address.ts'
+import { Beside } from './SplitView.tsx'
+import { FilterFields, type Filters, filtersInWords } from './filters.tsx'
+import { type AskedRows, Listing, type ListingProps } from './Listing.tsx'
+import { Print } from './Print.tsx'
+
+interface Pane {
+  title: string
+  body: ReactNode
+  wide?: boolean
+}
+
+/** Opens something beside the list in place of what stands there; without a name, nothing is open. */
+type Open<Name extends string> = (name?: Name, id?: string) => void
+
+interface ToolsProps {
+  asked: AskedRows<unknown>
+  filters?: Filters
+  /** A sentence on what is listed. */
+  note?: ReactNode
+  /** Sums of the whole list. */
+  totals?: ReactNode
+  /** What can be done here beside. */
+  acts?: ReactNode
+  /** The one thing that is most often done here; absent where one may not. */
+  main?: { words: string; onAct: () => void; disabled?: boolean } | false
+}
+
+/** What stands above a list: filters at the start, acts at the end. */
+export function Tools({ asked, filters, note, totals, acts, main }: ToolsProps) {
+  return (
+    <div className="toolbar">
+      {filters && <FilterFields {...filters} />}
+      {note !== undefined && <span className="quiet">{note}</span>}
+      <span className="toolbar-end">
+        {totals !== undefined && (
+          <span className="quiet" role="status">
+            {totals}
+          </span>
+        )}
+        {acts}
+        <Print asked={asked} />
+        {main && (
+          <Button type="primary" icon={<PlusOutlined aria-hidden />} disabled={main.disabled} onClick={main.onAct}>
+            {main.words}
+          </Button>
+        )}
+      </span>
+    </div>
+  )
+}
+
+interface ListPageProps<Row, Name extends string>
+  extends Omit<ListingProps<Row>, 'openId' | 'onOpen'>, Omit<ToolsProps, 'asked' | 'acts' | 'main'> {
+  renderActs?: (open: Open<Name>) => ReactNode
+  /** What is new here: what the button says, and the id that `beside.new` is opened with. */
+  adds?: { words: string; newId?: () => string; disabled?: boolean } | false
+  /** Stands above everything. */
+  above?: ReactNode
+  /** Stands between the filters and the rows. */
+  children?: ReactNode
+  /** What can stand open, by its name in the address; rows open the first. Nothing is shown for what is not there. */
+  beside: Record<Name, (id: string, open: Open<Name>) => Pane | false | undefined>
+}
+
+export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Name>) {
+  const { filters, note, totals, renderActs, adds, above, children, beside, ...list } = props
+  const address = useAddress()
+  const names = Object.keys(beside) as [Name, ...Name[]]
+  const open: Open<Name> = (name, id) => address.set(Object.fromEntries(names.map((each) => [each, each === name ? id : undefined])))
+  const name = names.find((each) => address.get(each) !== undefined)
+  const id = name === undefined ? undefined : address.get(name)
+  // A form closes its pane when saving ends. By then the user may have opened another pane, which must stay.
+  const openFromPane: Open<Name> = (next, nextId) => {
+    if (next !== undefined || new URLSearchParams(location.search).get(name ?? '') === id) open(next, nextId)
+  }
+  const pane = name !== undefined && id !== undefined && beside[name](id, openFromPane)
+  const main = adds && { ...adds, onAct: () => open('new' as Name, adds.newId?.() ?? 'yes') }
+  return (
+    <Beside
+      list={
+        <>
+          {above}
+          <Tools asked={list.asked} filters={filters} note={note} totals={totals} acts={renderActs?.(open)} main={main} />
+          {children}
+          {filters && list.asked.data && <Printed filters={filters} asOf={list.asked.dataUpdatedAt} count={list.asked.data.items.length} />}
+          <Listing {...list} openId={pane && name === names[0] ? id : undefined} onOpen={(row) => open(names[0], list.idOf(row))} />
+        </>
+      }
+      record={pane ? { ...pane, key: `${name}~${id}` } : null}
+      onClose={() => open()}
+    />
+  )
+}
+
+/** Stands above the rows on paper only: which they are, and who printed them when. */
+function Printed({ filters, asOf, count }: { filters: Filters; asOf: number; count: number }) {
+  const t = useT()
+  const { name } = useSession().me
+  const { from, until } = filters.values
+  return (
+    <div className="on-paper">
+      {'from' in filters.all && (
+        <p>
+          {t('console.printed.period', {
+            from: from ?? t('console.printed.always'),
+            until: until ?? t('console.printed.now'),
+          })}
+        </p>
+      )}
+      <p>{t('console.printed.filters', { filters: filtersInWords(filters).join(' · ') || t('console.printed.noFilters') })}</p>
+      <p>{t('console.printed.by', { name, time: showExactly(asOf), count })}</p>
+    </div>
+  )
+}

@@ -1,0 +1,55 @@
+/** A list with the record opened beside it, never over it. Closing the record, also with Esc, goes back to its row. */
+import { CloseOutlined } from '@ant-design/icons'
+import { type ReactNode, useEffect, useRef } from 'react'
+import { useT } from '../../../shared/i18n.ts'
+
+interface BesideProps {
+  list: ReactNode
+  /** Nothing when no record is open. */
+  record: { key: string; title: string; body: ReactNode; wide?: boolean } | null
+  onClose: () => void
+}
+
+export function Beside({ list, record, onClose }: BesideProps) {
+  const t = useT()
+  const whole = useRef<HTMLDivElement>(null)
+  const open = record !== null
+  const key = record?.key
+
+  // Whoever comes from 今天, or is led to the next record, goes on with the keys in the record, and not at the top of the page.
+  useEffect(() => {
+    if (key !== undefined && document.activeElement === document.body)
+      whole.current?.querySelector<HTMLElement>('.beside-record h2')?.focus()
+  }, [key])
+
+  function close() {
+    onClose()
+    requestAnimationFrame(() => whole.current?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus())
+  }
+
+  useEffect(() => {
+    if (!open) return undefined
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open]')) return
+      close()
+    }
+    document.addEventListener('keydown', onKey)
+    return () => document.removeEventListener('keydown', onKey)
+  })
+  return (
+    <div className="beside" ref={whole} data-open={open ? '' : undefined} data-wide={record?.wide ? '' : undefined}>
+      <div className="beside-list">{list}</div>
+      {record && (
+        <aside className="beside-record" aria-label={record.title} key={record.key}>
+          <header>
+            <h2 tabIndex={-1}>{record.title}</h2>
+            <button type="button" className="icon" aria-label={t('console.close')} onClick={close}>
+              <CloseOutlined aria-hidden />
+            </button>
+          </header>
+          <div className="beside-body">{record.body}</div>
+        </aside>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,63 @@
+/** 为什么: the rule behind a sentence, with its article, opened in place. */
+import { useId, useState } from 'react'
+import { getRule } from '#contract/directory/provisions'
+import { useT } from '../../../shared/i18n.ts'
+import { useCounty } from '../../../shared/localRules.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Answer } from '../QueryBoundary.tsx'
+
+interface WhyProps {
+  ruleId: string
+  /** The wording something was judged by; without, the one of today. */
+  version?: string
+}
+
+export function Why({ ruleId, version }: WhyProps) {
+  const t = useT()
+  const id = useId()
+  const [open, setOpen] = useState(false)
+  return (
+    <div className="why">
+      <button type="button" className="link" aria-expanded={open} aria-controls={id} onClick={() => setOpen(!open)}>
+        {t('console.why')}
+      </button>
+      <div id={id} hidden={!open}>
+        {open && <Rule ruleId={ruleId} version={version} />}
+      </div>
+    </div>
+  )
+}
+
+const scopes = ['national', 'provincial', 'local']
+
+export function Rule({ ruleId, version }: WhyProps) {
+  const t = useT()
+  const at = useCounty()
+  const asked = useOperation(getRule, { params: { ruleId }, query: version === undefined ? { at } : { version } })
+  return (
+    <Answer asked={asked}>
+      {(rule) => (
+        <dl className="facts inset">
+          <div>
+            <dt>{t('console.rule.name')}</dt>
+            <dd>{rule.name}</dd>
+          </div>
+          <div>
+            <dt>{t('console.rule.citation')}</dt>
+            <dd>{rule.citation}</dd>
+          </div>
+          <div>
+            <dt>{t('console.rule.scope')}</dt>
+            <dd>{scopes.includes(rule.scope) ? t(`console.scope.${rule.scope}`) : rule.scope}</dd>
+          </div>
+          <div>
+            <dt>{t('console.rule.version')}</dt>
+            <dd>
+              {rule.id} · {rule.version}
+            </dd>
+          </div>
+        </dl>
+      )}
+    </Answer>
+  )
+}

@@ -1,0 +1,125 @@
+/** Filters of a list as data. What is chosen stands in the address, so that it can be sent, printed and come back to. */
+import { Button, Checkbox, Segmented } from 'antd'
+import { isDay } from '#rules'
+import { Choice } from '../field/Choice.tsx'
+import { DayField } from '../field/DayField.tsx'
+import { type Named, nameIn } from '../../../shared/questions.ts'
+import { SearchField } from '../field/SearchField.tsx'
+import { type Address, useAddress } from '../address.ts'
+
+export type Filter = {
+  label: string
+  /** Others in the address that go when this one changes. */
+  clears?: readonly string[]
+} & (
+  | { type: 'text' }
+  | { type: 'day' }
+  | (Named & {
+      type: 'one of'
+      /** What stands for “any”. */
+      none?: string
+      /** Chosen while the address says nothing. */
+      usual?: string
+      /** All in sight, for a few that change the whole list. */
+      spread?: true
+    })
+  /** On or off; `is` stands in the address when on. */
+  | { type: 'yes'; is: string }
+  /** Set by a link only; the button says what is shown, its value without `words`, and takes the filter away. */
+  | { type: 'given'; words?: string }
+)
+
+type Value<Of> = Of extends { options: readonly (infer Option)[] } ? Option : Of extends { is: infer Is } ? Is : string
+/** What the filters say: absent when nothing is chosen, never absent when something is usual. */
+type Chosen<All> = {
+  [Name in keyof All as All[Name] extends { usual: string } ? never : Name]?: Value<All[Name]>
+} & { [Name in keyof All as All[Name] extends { usual: string } ? Name : never]: Value<All[Name]> }
+
+export interface Filters {
+  /** By their name in the address. */
+  all: Readonly<Record<string, Filter>>
+  values: Readonly<Record<string, string | undefined>>
+  /** Does any filter leave something out? */
+  narrowed: boolean
+  address: Address
+}
+
+function valueIn(address: Address, name: string, filter: Filter): string | undefined {
+  const value = address.get(name)
+  if (filter.type === 'one of') return value !== undefined && filter.options.includes(value) ? value : filter.usual
+  if (filter.type === 'day' && !isDay(value ?? '')) return undefined
+  return filter.type === 'yes' && value !== filter.is ? undefined : value
+}
+
+/** Reads the filters from the address; what is no option of theirs counts as not chosen. */
+export function useFilters<const All extends Readonly<Record<string, Filter>>>(all: All): Filters & { chosen: Chosen<All> } {
+  const address = useAddress()
+  const values = Object.fromEntries(Object.entries(all).map(([name, filter]) => [name, valueIn(address, name, filter)]))
+  const narrowed = Object.entries(all).some(([name, filter]) => !('usual' in filter) && values[name] !== undefined)
+  return { all, address, values, chosen: values as Chosen<All>, narrowed }
+}
+
+/** What the filters leave in, a phrase each; days are said as a period instead. */
+export const filtersInWords = ({ all, values }: Filters): string[] =>
+  Object.entries(all).flatMap(([name, filter]) => {
+    const value = values[name]
+    if (value === undefined || filter.type === 'day' || 'usual' in filter) return []
+    if (filter.type === 'one of') return [nameIn(filter, value)]
+    if (filter.type === 'text') return [`${filter.label} ${value}`]
+    return [filter.type === 'given' ? (filter.words ?? value) : filter.label]
+  })
+
+/** The fields of the filters, in their order. */
+export const FilterFields = ({ all, values, address }: Filters) =>
+  Object.entries(all).map(([name, filter]) => (
+    <FilterField
+      key={name}
+      filter={filter}
+      value={values[name]}
+      onChoose={(value) => address.set({ ...Object.fromEntries((filter.clears ?? []).map((each) => [each, undefined])), [name]: value })}
+    />
+  ))
+
+interface FilterFieldProps {
+  filter: Filter
+  value: string | undefined
+  onChoose: (value: string | undefined) => void
+}
+
+function FilterField({ filter, value, onChoose }: FilterFieldProps) {
+  const { type, label } = filter
+  if (type === 'text') return <SearchField label={label} value={value ?? ''} onSearch={onChoose} />
+  if (type === 'day')
+    return <DayField aria-label={label} placeholder={label} value={value ?? null} onDay={(day) => onChoose(day ?? undefined)} />
+  if (type === 'yes')
+    return (
+      <Checkbox checked={value !== undefined} onChange={({ target }) => onChoose(target.checked ? filter.is : undefined)}>
+        {label}
+      </Checkbox>
+    )
+  if (type === 'given')
+    return (
+      value !== undefined && (
+        <Button aria-label={label} onClick={() => onChoose(undefined)}>
+          {filter.words ?? value} ×
+        </Button>
+      )
+    )
+  const { options, usual, none, spread } = filter
+  const choose = (next: string | undefined) => onChoose(next === usual ? undefined : next)
+  if (spread && options.length === 1) return null
+  if (spread) {
+    const shown = options.map((each) => ({ value: each, label: nameIn(filter, each) }))
+    return <Segmented aria-label={label} value={value ?? ''} options={shown} onChange={choose} />
+  }
+  return (
+    <Choice
+      aria-label={label}
+      {...(none === undefined ? {} : { none })}
+      value={value ?? ''}
+      options={options}
+      nameOf={(each) => nameIn(filter, each)}
+      onChoose={choose}
+    />
+  )
+}

@@ -1,0 +1,30 @@
+/** 年终考核 on the phone of whoever answers for a unit. Fetched when it is first opened. */
+import { Link, useLocation, useParams } from 'wouter'
+import { AssessedPage } from '../../../../shared/appraisal/assessments/assessed/AssessedPage.tsx'
+import { useT } from '../../../../shared/i18n.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { may } from '../../../party-life/meetings/meeting/gathering.ts'
+import { Page } from '../../../ui/Page.tsx'
+
+export function Assessed() {
+  const t = useT()
+  const { post } = useSession()
+  const { sessionId } = useParams<{ sessionId?: string }>()
+  const [, go] = useLocation()
+  return (
+    <Page title={t('mobile.assessed')} back="/">
+      {post !== null && may(post, 'answer:assessment', post.organisationId) ? (
+        <AssessedPage
+          organisationId={post.organisationId}
+          sessionId={sessionId}
+          onChoose={(id) => go(`/assessed/${id}`, { replace: true })}
+          renderCase={(caseId, words, step) => (
+            <Link href={`/cases/${caseId}?of=${post.organisationId}${step ? `&step=${step}` : ''}`}>{words}</Link>
+          )}
+        />
+      ) : (
+        <p className="nothing">{t('schemes.standing.notForPost')}</p>
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,16 @@
+/** 我的考核安排 on the phone. Fetched when it is first opened. */
+import { listMyAssessing } from '#contract/appraisal/panels'
+import { Diary } from '../../../../shared/appraisal/assessments/panels/Diary.tsx'
+import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { Page } from '../../../ui/Page.tsx'
+
+export function Assessing() {
+  const t = useT()
+  return (
+    <Page title={t('mobile.assessing')} back="/">
+      <Asked asked={useOperation(listMyAssessing, {})}>{(mine) => <Diary {...mine} />}</Asked>
+    </Page>
+  )
+}

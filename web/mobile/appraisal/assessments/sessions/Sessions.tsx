@@ -1,0 +1,24 @@
+/** 考核 on the phone of an expert: their sessions, and the room of one. */
+import { holds } from '#contract/roles'
+import { useT } from '../../../../shared/i18n.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { SessionList } from '../../../../shared/appraisal/assessments/sessions/SessionList.tsx'
+import { SessionRoom } from '../../../../shared/appraisal/assessments/sessions/SessionRoom.tsx'
+import { Page } from '../../../ui/Page.tsx'
+
+export function Sessions({ sessionId }: { sessionId?: string }) {
+  const t = useT()
+  const { post } = useSession()
+  const organisationId = post !== null && holds(post.role, 'score:assessment', true) ? post.organisationId : undefined
+  return (
+    <Page title={t(sessionId === undefined ? 'mobile.tabs.assessment' : 'sessions.own.title')} {...(sessionId && { back: '/sessions' })}>
+      {organisationId === undefined ? (
+        <p className="nothing">{t('sessions.list.notForPost')}</p>
+      ) : sessionId === undefined ? (
+        <SessionList organisationId={organisationId} hrefOf={(id) => `/sessions/${id}`} />
+      ) : (
+        <SessionRoom params={{ organisationId, sessionId }} />
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,83 @@
+/** 资讯和公开: everything that can be read, one kind at a time if somebody likes, and of it some columns. For everybody, signed in or not. */
+import { useLocation, useSearch } from 'wouter'
+import { listShown } from '#contract/core/publicCases'
+import { showDay } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { Chips } from '../../../ui/Chips.tsx'
+import { Choice } from '../../../ui/Choice.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Rows } from '../../../ui/Rows.tsx'
+import { useNews } from './news.ts'
+
+const named = (names: ReadonlyMap<string, string>) => [...names].map(([value, name]) => ({ value, name }))
+
+export function News() {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const [, navigate] = useLocation()
+  const address = new URLSearchParams(useSearch())
+  // Members come with the code of their county.
+  const county = /^\d{6}$/.exec(address.get('in') ?? '')?.[0]
+  const asked = useNews(county)
+  // The newest lie on the phone; older ones are fetched for whoever asks.
+  const older = usePages(listShown, { query: { limit: 50, county } }, { enabled: false })
+  const all = older.data?.items ?? asked.data?.items ?? []
+  const hasMore = older.data === undefined ? typeof asked.data?.next === 'string' : older.hasNextPage
+  const kinds = new Map(all.map(({ procedure, words }) => [procedure, say(words)]))
+  const [kind = ''] = [...kinds.keys()].filter((each) => kinds.size === 1 || each === address.get('kind'))
+  const ofKind = all.filter(({ procedure }) => kind === '' || procedure === kind)
+  const columns = new Map(kind === '' ? [] : ofKind.map(({ column }) => [column.zh, say(column)]))
+  const chosen = address.getAll('column').filter((column) => columns.has(column))
+  /** “Back” from an article finds the same choice; to choose is no step of its own. */
+  const choose = (next: string, only: readonly string[]) => {
+    const query = [...(county === undefined ? [] : [['in', county]]), ['kind', next], ...only.map((column) => ['column', column])]
+    navigate(`/news?${new URLSearchParams(query).toString()}`, { replace: true })
+  }
+  return (
+    <Page title={t('mobile.news.title')} back="/">
+      <Asked asked={asked}>
+        {() => (
+          <>
+            {kinds.size > 1 && (
+              <Choice
+                label={t('mobile.news.kind')}
+                quiet
+                value={kind}
+                options={[{ value: '', name: t('mobile.news.all') }, ...named(kinds)]}
+                onChange={(next) => choose(next, [])}
+              />
+            )}
+            {columns.size > 1 && (
+              <Chips
+                label={t('mobile.news.column')}
+                quiet
+                chosen={chosen}
+                options={named(columns)}
+                onChange={(only) => choose(kind, only)}
+              />
+            )}
+            {ofKind.length === 0 && <Empty text={t('mobile.news.none')} />}
+            <Rows
+              rows={ofKind
+                .filter(({ column }) => chosen.length === 0 || chosen.includes(column.zh))
+                .map(({ id, name, organisationName, on, words, column }) => ({
+                  href: `/news/${id}`,
+                  name,
+                  note: [say(kind === '' ? words : column), organisationName, showDay(on, language)].join(' · '),
+                }))}
+            />
+            {hasMore && (
+              <button type="button" className="text more" disabled={older.isFetching} onClick={() => void older.fetchNextPage()}>
+                {t('mobile.desk.more')}
+              </button>
+            )}
+          </>
+        )}
+      </Asked>
+    </Page>
+  )
+}

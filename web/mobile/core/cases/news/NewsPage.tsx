@@ -1,0 +1,94 @@
+/** One thing that can be read: what it says, what others asked about it, and what one may do about it oneself. */
+import { Link } from 'wouter'
+import { getProcedure } from '#contract/core/procedures'
+import { getShown, getShownFile } from '#contract/core/publicCases'
+import type { Answers, Carried, Form } from '#procedures'
+import { Attachments } from '../../../../shared/core/cases/Attachments.tsx'
+import { answersInWords, formOf } from '../../../../shared/core/cases/said.ts'
+import { Voices } from '../../../../shared/core/cases/Voices.tsx'
+import { callForFile } from '../../../../shared/client.ts'
+import { showDay } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { Facts } from '../../../ui/Facts.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Article } from '../../../party-life/study/Article.tsx'
+import '../../../party-life/study/study.css'
+
+/** So long is a text that is read, and not looked up. */
+const longText = 40
+
+export function NewsPage({ id }: { id: string }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const asked = useOperation(getShown, { params: { caseId: id } })
+  const shown = asked.data
+  const guide = useOperation(
+    getProcedure,
+    { params: { code: shown?.procedure ?? '' }, query: { version: shown?.version ?? 1 } },
+    { enabled: shown !== undefined && shown.text === undefined },
+  ).data
+
+  const forms = Object.entries(shown?.forms ?? {}).map(([name, answers]) => [guide ? formOf(guide, name) : {}, answers] as const)
+  const texts = forms.flatMap(([form, answers]) => longIn(form, answers))
+  return (
+    <Page title={shown?.name ?? t('mobile.news.title')} back="/news">
+      <Asked asked={asked}>
+        {({ organisationName, on, until, words, state, leads, name, text: whole }) => (
+          <>
+            <p className="quiet">
+              {[
+                organisationName,
+                showDay(on, language),
+                say(words),
+                say(state),
+                until === null ? '' : t('mobile.news.until', { day: showDay(until, language) }),
+              ]
+                .filter(Boolean)
+                .join(' · ')}
+            </p>
+            {whole !== undefined && <Article part={{ title: say(words), text: whole }} />}
+            {texts.map(([title, text]) => (
+              <Article key={title} part={{ title, text }} />
+            ))}
+            {forms.map(([, answers]) => (
+              <Attachments
+                key={Object.keys(answers).join(' ')}
+                answers={answers}
+                fetch={(fileId) => callForFile(getShownFile, { params: { caseId: id, fileId } })}
+              />
+            ))}
+            <Facts
+              rows={forms
+                .flatMap(([form, answers]) => answersInWords(form, answers, say))
+                .filter(([, answer]) => answer !== name && !texts.some(([, text]) => text === answer))}
+            />
+            <Voices about={id} className="card" />
+            {leads.flatMap(({ procedure, words: called, own, begins }) =>
+              own || begins
+                ? [
+                    <Link
+                      key={procedure}
+                      href={`/services/${procedure}/apply?${own ? '' : 'of=&'}about=${id}`}
+                      className="button outline wide"
+                    >
+                      {say(called)}
+                    </Link>,
+                  ]
+                : [],
+            )}
+          </>
+        )}
+      </Asked>
+    </Page>
+  )
+
+  function longIn(form: Form<Carried>, answers: Answers): [title: string, text: string][] {
+    return Object.entries(form).flatMap(([key, { type, short, words }]): [string, string][] => {
+      const value = answers[key]
+      return type === 'text' && typeof value === 'string' && value.length > longText ? [[say(short ?? words), value]] : []
+    })
+  }
+}

@@ -1,0 +1,64 @@
+/** Who looks after many organisations: which of them could use a hand, and the ways to everything else about them. */
+import { Suspense } from 'react'
+import { listToHelp } from '#contract/party-life/duties'
+import { useSay, useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { CallButton } from '../../../../shared/core/rooms/late.ts'
+import { lackInWords } from '../../../../shared/party-life/duties/ruleName.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Failed, Loading } from '../../../../shared/states.tsx'
+import { may } from '../../../party-life/meetings/meeting/gathering.ts'
+import { PhoneNumber } from '../../../portal/identity/notices/Ring.tsx'
+import { today } from '../../../ui/days.ts'
+import { Page } from '../../../ui/Page.tsx'
+import { Rows } from '../../../ui/Rows.tsx'
+
+export function Below() {
+  const t = useT()
+  const { post } = useSession()
+  return (
+    <Page title={post?.organisationName ?? ''}>
+      <Rows rows={[{ href: '/meetings', name: t('mobile.meetings.title') }]} />
+      <Behind organisationId={post?.organisationId ?? ''} />
+      <a className="button outline wide" href="/console">
+        {t('mobile.home.toConsole')}
+      </a>
+    </Page>
+  )
+}
+
+/** Who below has waited longest for something that is due, with what one can do. @param most so many only, with the way to the others */
+export function Behind({ organisationId, most }: { organisationId: string; most?: number }) {
+  const t = useT()
+  const say = useSay()
+  const { post } = useSession()
+  const asked = usePages(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: most ?? 20 } })
+  const items = asked.data?.pages.flatMap((page) => page.items)
+  if (most !== undefined && (items === undefined || items.length === 0)) return null
+  return (
+    <section aria-labelledby="behind">
+      <h2 id="behind">{t('mobile.home.behind')}</h2>
+      {items === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {items?.length === 0 && <p className="nothing">{t('mobile.below.none')}</p>}
+      {items?.map(({ organisationId: id, organisationName, trail, others, secretary, items: [first] }) => (
+        <article className="card" key={id}>
+          <h3>{others ? t('shared.lacking.others', { name: organisationName }) : organisationName}</h3>
+          {trail !== '' && <p className="quiet">{trail}</p>}
+          {first && <p>{lackInWords(first, today(), t)}</p>}
+          {first && <p className="quiet">{say(first.help)}</p>}
+          {first && secretary && may(post, 'reveal:member') && (
+            <div className="apart">
+              <span>{t('shared.lacking.secretary', { organisation: secretary.organisationName, name: secretary.name })}</span>
+              <PhoneNumber organisationId={secretary.organisationId} memberId={secretary.memberId} title={lackInWords(first, today(), t)} />
+            </div>
+          )}
+          <Suspense>{most === undefined && !others && <CallButton organisationId={id} />}</Suspense>
+          <a className="button outline small" href={`/console/o/${others && secretary ? secretary.organisationId : id}/duties`}>
+            {t('mobile.duty.look')}
+          </a>
+        </article>
+      ))}
+      {most !== undefined && <Rows rows={[{ href: '/below', name: t('mobile.below.all') }]} />}
+    </section>
+  )
+}

@@ -1,0 +1,94 @@
+/** 办件: the cases that wait for my office, the first due first; any other is found by name or number. Below them what whoever is on duty needs. */
+import { useState } from 'react'
+import { listCases, numberInParts } from '#contract/core/cases'
+import { listProcedures } from '#contract/core/procedures'
+import { showUntil } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useOperation, usePages } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Failed, Loading } from '../../../../shared/states.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { PlaceLink } from '../../../ui/PlaceLink.tsx'
+import { isSubject } from '../../../public-services/services/CaseRows.tsx'
+import { OwnKinds } from '../../../public-services/services/OwnKinds.tsx'
+
+export function Desk() {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const { post } = useSession()
+  const [typed, setTyped] = useState('')
+  const [q, setQ] = useState<string>()
+  const asked = usePages(listCases, {
+    params: { organisationId: post?.organisationId ?? '' },
+    query: { view: q === undefined ? 'waiting' : 'all', q, limit: 30 },
+  })
+  const rows = asked.data?.pages.flatMap(({ items }) => items)
+  const kinds = useOperation(listProcedures, {}).data?.items
+  // What people have applied for is judged at a desk.
+  const pageOf = (id: string, procedure: string) => {
+    if (procedure === 'report') return `/reports/${id}`
+    const isOwnWork = kinds?.some(({ code, area }) => code === procedure && area === 'governance')
+    return isOwnWork === true ? `/cases/${id}?of=${post?.organisationId}` : `/console/cases?view=all&case=${id}`
+  }
+  return (
+    <Page
+      title={post?.organisationName ?? ''}
+      aside={
+        <PlaceLink href="/console/cases?new=yes" className="button small">
+          <Icon name="plus" />
+          {t('mobile.desk.open')}
+        </PlaceLink>
+      }
+    >
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          setQ(typed.trim() === '' ? undefined : typed.trim())
+        }}
+      >
+        <input
+          type="search"
+          aria-label={t('mobile.desk.search')}
+          placeholder={t('mobile.desk.searchHint')}
+          value={typed}
+          maxLength={60}
+          onChange={(event) => {
+            setTyped(event.target.value)
+            if (event.target.value === '') setQ(undefined)
+          }}
+        />
+      </form>
+      <h2>{t(q === undefined ? 'mobile.desk.waiting' : 'mobile.desk.found')}</h2>
+      {rows === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {rows?.length === 0 && <p className="nothing">{t(q === undefined ? 'mobile.desk.none' : 'mobile.desk.notFound')}</p>}
+      {rows !== undefined && rows.length > 0 && (
+        <ul className="rows card">
+          {rows.map(({ id, procedure, name, said, words, stateWords, number, due, time, late }) => (
+            <li key={id}>
+              <PlaceLink href={pageOf(id, procedure)}>
+                <span>
+                  {name === '' ? (Object.values(said).find(isSubject) ?? say(words)) : `${name} · ${say(words)}`}
+                  <small>{(name === '' ? [say(words), say(stateWords)] : [say(stateWords), numberInParts(number)]).join(' · ')}</small>
+                  {due !== null && (
+                    <small>
+                      <b className={late ? 'late' : undefined}>{t('mobile.desk.until', { day: showUntil(due, time, language) })}</b>
+                    </small>
+                  )}
+                </span>
+                <Icon name="forward" />
+              </PlaceLink>
+            </li>
+          ))}
+        </ul>
+      )}
+      {asked.hasNextPage && (
+        <button type="button" className="text more" disabled={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+          {t('mobile.desk.more')}
+        </button>
+      )}
+      {q === undefined && <OwnKinds />}
+    </Page>
+  )
+}

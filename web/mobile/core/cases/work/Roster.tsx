@@ -1,0 +1,59 @@
+/** 值班表: who is on duty when, at my office and below it, each with the telephone to ring. */
+import { Suspense } from 'react'
+import { listEntries } from '#contract/directory/registers'
+import { useT } from '../../../../shared/i18n.ts'
+import { usePages } from '../../../../shared/query.ts'
+import { CallButton } from '../../../../shared/core/rooms/late.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Empty } from '../../../../shared/states.tsx'
+import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { Page } from '../../../ui/Page.tsx'
+
+export function Roster() {
+  const t = useT()
+  const { post } = useSession()
+  const organisationId = post?.organisationId ?? ''
+  const asked = usePages(listEntries, { params: { organisationId, register: 'shifts' }, query: { limit: 50 } }, { enabled: post !== null })
+  return (
+    <Page title={t('mobile.desk.roster')} back="/desk">
+      <Asked asked={asked}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Empty text={t('mobile.desk.noRoster')} />
+          ) : (
+            <ul className="rows card">
+              {items.map(({ id, answers, organisationId: whose, organisationName }) => {
+                const { name, who, deputy, leader, phone, above } = answers as Partial<Record<string, string>>
+                return (
+                  <li key={id}>
+                    <a href={`tel:${phone}`}>
+                      <span>
+                        {[name, who].join(' · ')}
+                        {whose !== organisationId && <small>{organisationName}</small>}
+                        <small>
+                          {[t('mobile.desk.leader', { name: leader }), deputy && t('mobile.desk.deputy', { name: deputy }), phone]
+                            .filter(Boolean)
+                            .join(' · ')}
+                        </small>
+                        {above && <small>{t('mobile.desk.above', { name: above })}</small>}
+                      </span>
+                      <b className="ok">{t('mobile.desk.ring')}</b>
+                    </a>
+                    <Suspense>
+                      <CallButton organisationId={whose} shiftId={id} />
+                    </Suspense>
+                  </li>
+                )
+              })}
+            </ul>
+          )
+        }
+      </Asked>
+      {asked.hasNextPage && (
+        <button type="button" className="text more" disabled={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+          {t('mobile.desk.more')}
+        </button>
+      )}
+    </Page>
+  )
+}

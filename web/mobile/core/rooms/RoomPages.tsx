@@ -1,0 +1,101 @@
+/** The phone's pages of video: a room by itself, that of a gathering, and the way in for a guest who has only a link. */
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { enterAsGuest, getInvitation, getRoomRecord } from '#contract/core/rooms'
+import { newId } from '../../../shared/device.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { GatheringRoom } from '../../../shared/core/rooms/Hybrid.tsx'
+import { Room, Seated } from '../../../shared/core/rooms/Room.tsx'
+import { RoomRecord } from '../../../shared/core/rooms/RoomRecord.tsx'
+import type { Seat } from '../../../shared/core/rooms/seat.ts'
+import { useT } from '../../../shared/core/rooms/translations.ts'
+import { Empty, Failed, Loading } from '../../../shared/states.tsx'
+import { type GatheringPath, pathOf } from '../../party-life/meetings/meeting/gathering.ts'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+
+export function RoomPage({ roomId }: { roomId: string }) {
+  const t = useT()
+  const title = useOperation(getRoomRecord, { params: { roomId } }).data?.title
+  const after = (
+    <>
+      <RoomRecord roomId={roomId} />
+      <Link href="/" className="button" replace>
+        {t('rooms.home')}
+      </Link>
+    </>
+  )
+  return (
+    <Page title={t('rooms.title')} back="/">
+      {title !== undefined && <p className="quiet">{title}</p>}
+      <Room roomId={roomId} after={after} />
+    </Page>
+  )
+}
+
+export function GatheringByVideo({ organisationId, gatheringId: id }: GatheringPath) {
+  const t = useT()
+  const path = pathOf({ organisationId, id })
+  const after = (
+    <Link href={path} className="button" replace>
+      {t('rooms.meeting.back')}
+    </Link>
+  )
+  return (
+    <Page title={t('rooms.meeting.title')} back={path}>
+      <GatheringRoom gathering={{ organisationId, id }} after={after} />
+    </Page>
+  )
+}
+
+/** The same in this tab after a reload, so that a guest keeps their seat. */
+function guestId(): string {
+  const id = sessionStorage.getItem('guest') ?? newId()
+  sessionStorage.setItem('guest', id)
+  return id
+}
+
+export function Invited({ invitationId }: { invitationId: string }) {
+  const t = useT()
+  const [seat, setSeat] = useState<Seat>()
+  const [name, setName] = useState('')
+  const secret = location.hash.replaceAll(/[^\w.-]/g, '') || '-'
+  const { data, error, refetch } = useOperation(getInvitation, { params: { invitationId }, secret }, { enabled: seat === undefined })
+  const entering = useAction(enterAsGuest)
+  const enter = () => void entering.run({ params: { invitationId, guestId: guestId() }, body: { name }, secret }).then(setSeat, () => {})
+  return (
+    <Page title={t('rooms.title')} back="/">
+      {seat !== undefined ? (
+        <Seated seat={seat} again={() => setSeat(undefined)} />
+      ) : error ? (
+        error.code === 'OFFLINE' ? (
+          <Failed problem={error} retry={() => void refetch()} />
+        ) : (
+          <Empty text={error.message} />
+        )
+      ) : data === undefined ? (
+        <Loading />
+      ) : (
+        <form
+          className="card"
+          onSubmit={(event) => {
+            event.preventDefault()
+            enter()
+          }}
+        >
+          <h2>{t('rooms.guest.invites', { name: data.byName })}</h2>
+          <p>{data.title}</p>
+          <label className="field">
+            {t('rooms.guest.name')}
+            <input required maxLength={30} autoComplete="name" value={name} onChange={({ target }) => setName(target.value)} />
+          </label>
+          <p className="quiet">{t('rooms.guest.note')}</p>
+          <Wrong problem={entering.problem} />
+          <button type="submit" className="button" disabled={entering.busy}>
+            {t('rooms.guest.enter')}
+          </button>
+        </form>
+      )}
+    </Page>
+  )
+}

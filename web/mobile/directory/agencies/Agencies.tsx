@@ -1,0 +1,77 @@
+/** 办事找谁: who answers for a matter in a place, from the village station up to the province. For everybody, signed in or not. */
+import { useState } from 'react'
+import { Link, useSearch } from 'wouter'
+import { listAnswering, matters } from '#contract/directory/agencies'
+import type { ReturnsOf } from '#contract/operation'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Empty, Failed, Loading } from '../../../shared/states.tsx'
+import { AreaSearch, type Place } from '../../party-life/floating/AreaSearch.tsx'
+import { Facts } from '../../ui/Facts.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { OneOf } from '../../ui/OneOf.tsx'
+import { Page } from '../../ui/Page.tsx'
+
+type Agency = ReturnsOf<typeof listAnswering>['items'][number]
+
+export function Agencies() {
+  const t = useT()
+  // Members come with the code of their county; its name is read.
+  const near = new URLSearchParams(useSearch()).get('in') ?? ''
+  const [place, setPlace] = useState<Place | undefined>(/^\d{6}$/.test(near) ? { code: `${near}000000`, name: '' } : undefined)
+  const [matter, setMatter] = useState<(typeof matters)[number]>('ANY')
+  const area = (place?.code ?? '').padEnd(12, '0')
+  const asked = useOperation(listAnswering, { query: { area, matter } }, { enabled: place !== undefined, keep: true })
+  return (
+    <Page title={t('mobile.agencies.title')} back="/me">
+      <section className="card" aria-label={t('mobile.agencies.ask')}>
+        <AreaSearch label={t('mobile.agencies.place')} hint={t('mobile.agencies.placeHint')} place={place} onChange={setPlace} />
+        <Field label={t('mobile.agencies.matter')}>
+          {(attributes) => (
+            <OneOf
+              {...attributes}
+              value={matter}
+              options={matters.map((each) => ({ value: each, name: t(matters.words[each]) }))}
+              onChange={setMatter}
+            />
+          )}
+        </Field>
+      </section>
+      {place !== undefined &&
+        asked.data === undefined &&
+        (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {place !== undefined && asked.data?.items.length === 0 && <Empty text={t('mobile.agencies.none')} />}
+      {place !== undefined && asked.data?.items.map((agency) => <Card key={agency.id} agency={agency} />)}
+      {place !== undefined && <p className="note">{t('mobile.agencies.otherwise')}</p>}
+    </Page>
+  )
+}
+
+function Card({ agency: { id, kind, name, address, phone, hours } }: { agency: Agency }) {
+  const t = useT()
+  return (
+    <section className="card" aria-label={name}>
+      <h2>{name}</h2>
+      {address === '' && phone === '' && hours === '' ? (
+        <p className="note">{t('mobile.agencies.nothingYet')}</p>
+      ) : (
+        <Facts
+          rows={[
+            [t('mobile.agencies.address'), address === '' ? '—' : address],
+            [t('mobile.agencies.hours'), hours === '' ? '—' : hours],
+          ]}
+        />
+      )}
+      {phone !== '' && (
+        <a className="button outline wide" href={`tel:${phone}`}>
+          {t('mobile.agencies.ring', { phone })}
+        </a>
+      )}
+      {(kind === 'STATION' || kind === 'SERVICE_CENTRE') && (
+        <Link className="button outline wide" href={`/stations/${id}`}>
+          {t('mobile.agencies.more')}
+        </Link>
+      )}
+    </section>
+  )
+}

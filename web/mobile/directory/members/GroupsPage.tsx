@@ -1,0 +1,139 @@
+/** 党小组: the secretary sets them up where they sit together: name, who is in it, who leads it. */
+import { type FormEvent, useState } from 'react'
+import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from '../../../shared/directory/members/groups.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { may } from '../../party-life/meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Chips } from '../../ui/Chips.tsx'
+import { Fields } from '../../ui/Fields.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Sheet } from '../../ui/Sheet.tsx'
+import { Sure } from '../../ui/Sure.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+
+export function GroupsPage() {
+  const t = useT()
+  const { post } = useSession()
+  if (!may(post, 'write:member'))
+    return (
+      <Page title={t('shared.groups.title')} back="/me">
+        <Empty text={t('mobile.groups.notYours')} />
+      </Page>
+    )
+  return <Groups organisationId={post?.organisationId ?? ''} />
+}
+
+function Groups({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const asked = useGroups(organisationId)
+  /** Which one is written about; null: a new one. */
+  const [open, setOpen] = useState<Group | null>()
+  return (
+    <Page
+      title={t('shared.groups.title')}
+      back="/me"
+      foot={
+        asked.data && (
+          <div className="acts">
+            <button type="button" className="button" aria-haspopup="dialog" onClick={() => setOpen(null)}>
+              {t('shared.groups.add')}
+            </button>
+          </div>
+        )
+      }
+    >
+      <Asked asked={asked}>
+        {(branch) => (
+          <>
+            {branch.items.length === 0 && <Empty text={t('shared.groups.empty')} />}
+            {branch.items.map((group) => (
+              <Card key={group.id} branch={branch} group={group} onChange={() => setOpen(group)} />
+            ))}
+            {open !== undefined && (
+              <Form organisationId={organisationId} branch={branch} group={open ?? undefined} onClose={() => setOpen(undefined)} />
+            )}
+          </>
+        )}
+      </Asked>
+    </Page>
+  )
+}
+
+function Card({ branch, group, onChange }: { branch: Branch; group: Group; onChange: () => void }) {
+  const t = useT()
+  const { led, members } = useGroupWords(branch, group)
+  return (
+    <section className="card said" aria-label={group.name}>
+      <p>
+        <b>{group.name}</b>
+        {led !== undefined && <> · {led}</>}
+      </p>
+      <p className="quiet">{members}</p>
+      <div className="card-acts">
+        <button type="button" className="button outline small" aria-haspopup="dialog" onClick={onChange}>
+          {t('shared.groups.change')}
+        </button>
+      </div>
+    </section>
+  )
+}
+
+interface FormProps {
+  organisationId: string
+  branch: Branch
+  group: Group | undefined
+  onClose: () => void
+}
+
+function Form({ organisationId, branch, group, onClose }: FormProps) {
+  const t = useT()
+  const form = useGroupForm(organisationId, branch, group, onClose)
+  const { value, change, wrong, busy, problem } = form
+  const [ending, setEnding] = useState(false)
+
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    form.save()
+  }
+
+  if (ending)
+    return (
+      <Sure
+        title={t('shared.groups.end')}
+        act={t('shared.groups.end')}
+        back={t('mobile.close')}
+        busy={busy}
+        problem={problem}
+        onAct={form.end}
+        onClose={() => setEnding(false)}
+      >
+        <p>{t('shared.groups.ending', { name: group?.name })}</p>
+      </Sure>
+    )
+  return (
+    <Sheet title={t(group === undefined ? 'shared.groups.add' : 'shared.groups.change')} onClose={onClose}>
+      <form className="sheet-acts" onSubmit={submit} noValidate>
+        <Fields value={value} change={change} wrong={wrong} asks={form.about} />
+        <Chips
+          label={t('shared.groups.members')}
+          wrong={wrong('memberIds')}
+          chosen={form.memberIds}
+          options={form.people}
+          onChange={form.setMemberIds}
+        />
+        <Fields value={value} change={change} wrong={wrong} asks={form.led} />
+        <Wrong problem={problem} except={['body.name', 'body.memberIds', 'body.leaderId']} />
+        <button type="submit" className="button wide" disabled={busy}>
+          {t('shared.groups.save')}
+        </button>
+        {group !== undefined && (
+          <button type="button" className="text" onClick={() => setEnding(true)}>
+            {t('shared.groups.end')}
+          </button>
+        )}
+      </form>
+    </Sheet>
+  )
+}

@@ -1,0 +1,111 @@
+/** 展厅: where they are, what can be seen there, and each exhibit on one's own phone. For everybody, signed in or not. */
+import { Link } from 'wouter'
+import type { ReturnsOf } from '#contract/operation'
+import { getOpenEntry, listOpenEntries, listRegisters } from '#contract/directory/registers'
+import type { Carried, Form } from '#procedures'
+import { answersInWords } from '../../../shared/core/cases/said.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Empty } from '../../../shared/states.tsx'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Facts } from '../../ui/Facts.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { Article } from '../../party-life/study/Article.tsx'
+
+type Entry = ReturnsOf<typeof getOpenEntry>
+type Kept = 'halls' | 'exhibits'
+
+const said = ({ answers }: Entry, key: string): string => {
+  const answer = answers[key]
+  return typeof answer === 'string' ? answer : ''
+}
+
+const useEntry = (register: Kept, entryId: string) => useOperation(getOpenEntry, { params: { register, entryId } })
+
+/** What an entry says beside its name and its long text. */
+function useFacts(register: Kept) {
+  const say = useSay()
+  const fields = useOperation(listRegisters, {}).data?.items.find(({ code }) => code === register)?.fields ?? {}
+  return ({ answers: { name: _name, text: _text, ...answers } }: Entry) => answersInWords(fields as unknown as Form<Carried>, answers, say)
+}
+
+export function Halls() {
+  const t = useT()
+  const asked = useOperation(listOpenEntries, { params: { register: 'halls' }, query: { limit: 100 } })
+  return (
+    <Page title={t('mobile.halls.title')} back="/services">
+      <Asked asked={asked}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Empty text={t('mobile.halls.none')} />
+          ) : (
+            <Rows
+              rows={items.map((hall) => ({
+                href: `/halls/${hall.id}`,
+                name: said(hall, 'name'),
+                note: [said(hall, 'address'), said(hall, 'hours')].join(' · '),
+              }))}
+            />
+          )
+        }
+      </Asked>
+    </Page>
+  )
+}
+
+export function Hall({ id }: { id: string }) {
+  const t = useT()
+  const asked = useEntry('halls', id)
+  const factsOf = useFacts('halls')
+  const of = asked.data?.organisationId
+  const exhibits = useOperation(
+    listOpenEntries,
+    { params: { register: 'exhibits' }, query: { limit: 200, ...(of === undefined ? {} : { of }) } },
+    { enabled: of !== undefined },
+  )
+  return (
+    <Page title={asked.data === undefined ? t('mobile.halls.title') : said(asked.data, 'name')} back="/halls">
+      <Asked asked={asked}>
+        {(hall) => (
+          <>
+            <Facts rows={factsOf(hall)} />
+            <Link href="/services/visit" className="button wide">
+              {t('mobile.halls.book')}
+            </Link>
+            {exhibits.data !== undefined && exhibits.data.items.length > 0 && (
+              <section aria-labelledby="exhibits">
+                <h2 id="exhibits">{t('mobile.halls.exhibits')}</h2>
+                <Rows
+                  rows={exhibits.data.items.map((exhibit) => ({
+                    href: `/exhibits/${exhibit.id}`,
+                    name: said(exhibit, 'name'),
+                    note: [said(exhibit, 'place'), said(exhibit, 'from')].filter(Boolean).join(' · '),
+                  }))}
+                />
+              </section>
+            )}
+          </>
+        )}
+      </Asked>
+    </Page>
+  )
+}
+
+export function Exhibit({ id }: { id: string }) {
+  const t = useT()
+  const asked = useEntry('exhibits', id)
+  const factsOf = useFacts('exhibits')
+  return (
+    <Page title={asked.data === undefined ? t('mobile.halls.exhibits') : said(asked.data, 'name')} back="/halls">
+      <Asked asked={asked}>
+        {(exhibit) => (
+          <>
+            <Article part={{ title: t('mobile.halls.told'), text: said(exhibit, 'text') }} />
+            <Facts rows={factsOf(exhibit)} />
+          </>
+        )}
+      </Asked>
+    </Page>
+  )
+}

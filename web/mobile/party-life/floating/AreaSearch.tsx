@@ -1,0 +1,99 @@
+/** One area of the served area or the province, found by characters, pinyin or initials; without a network by its prefecture. */
+import { useState } from 'react'
+import { getArea, searchAreas } from '#contract/directory/areas'
+import { useT } from '../../../shared/i18n.ts'
+import { useRegion } from '../../../shared/installation.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Field } from '../../ui/Field.tsx'
+import { Finder } from '../../ui/Finder.tsx'
+import { OneOf } from '../../ui/OneOf.tsx'
+import { divisionName, wholeCode } from './places.ts'
+
+/** So many finds are shown; whoever means another one writes on. */
+const mostFinds = 6
+
+export interface Place {
+  code: string
+  name: string
+}
+
+interface AreaSearchProps {
+  label: string
+  hint?: string
+  /** A prefecture will not do, so none is offered without a network. */
+  exact?: boolean
+  /** Searches beyond the served area. */
+  wholeProvince?: boolean
+  wrong?: string | undefined
+  place: Place | undefined
+  onChange: (place: Place | undefined) => void
+  /** Hears what is typed, to look for it once there is a network. */
+  onSought?: ((words: string) => void) | undefined
+}
+
+export function AreaSearch({ label, hint, exact = false, wholeProvince = false, wrong, place, onChange, onSought }: AreaSearchProps) {
+  const t = useT()
+  const [q, setQ] = useState('')
+  const words = q.trim()
+  const region = useRegion()
+  const served = wholeProvince ? undefined : (region?.served ?? undefined)
+  const offline = served === undefined || served.code.endsWith('0000000000') ? (region?.divisions ?? []) : [served]
+  const choices = offline.map((area) => ({ value: area.code, name: divisionName(area) }))
+  const asked = useOperation(
+    searchAreas,
+    { query: { q: words, within: served?.code, limit: mostFinds } },
+    { enabled: words !== '', keep: true },
+  )
+  // Of a form that came back only the code is known.
+  const unnamed = place?.name === ''
+  const known = useOperation(getArea, { params: { code: wholeCode(place?.code ?? '') } }, { enabled: unnamed })
+  const away = asked.error?.code === 'OFFLINE' && asked.data === undefined
+  const chosen = place === undefined ? undefined : unnamed ? ((known.data && trailOf(known.data.name, known.data.trail)) ?? '') : place.name
+  return (
+    <>
+      <Finder
+        label={label}
+        hint={away && onSought ? t('reports.where.later') : (hint ?? t('mobile.floating.area.hint'))}
+        wrong={wrong ?? (away && exact && !onSought ? asked.error?.message : undefined)}
+        chosen={chosen}
+        onOther={() => onChange(undefined)}
+        emptyText={served && t('mobile.floating.area.notServed', { name: served.shortName })}
+        typed={q}
+        onType={(typed) => {
+          setQ(typed)
+          onSought?.(typed)
+        }}
+        finds={
+          words === ''
+            ? undefined
+            : asked.data?.items.map(({ code, name, trail }) => ({
+                key: code,
+                name,
+                note: trail.map((above) => above.name).join(' › '),
+                onChoose: () => {
+                  setQ('')
+                  onChange({ code, name: trailOf(name, trail) })
+                },
+              }))
+        }
+      />
+      {away && !exact && chosen === undefined && (
+        <Field label={t('mobile.floating.area.prefecture')} hint={t('mobile.floating.area.away')}>
+          {(attributes) => (
+            <OneOf
+              {...attributes}
+              none={t('mobile.floating.area.choose')}
+              value=""
+              options={choices}
+              onChange={(code) => onChange({ code, name: choices.find(({ value }) => value === code)?.name ?? '' })}
+            />
+          )}
+        </Field>
+      )}
+    </>
+  )
+}
+
+/** 昆明市 › 官渡区: without the province, which is said by where one searches. */
+const trailOf = (name: string, trail: readonly { name: string }[]) =>
+  [...trail.slice(1).map((above) => above.name), ...(trail.at(-1)?.name === name ? [] : [name])].join(' › ')

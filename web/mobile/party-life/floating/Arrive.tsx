@@ -1,0 +1,77 @@
+/** 报到 by the link or poster of a host: who takes one in, what follows, one tap. */
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { getMyFloating, takeMyStep } from '#contract/party-life/floating'
+import { listHosts } from '#contract/party-life/hosts'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { today } from '../../ui/days.ts'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { useRefused } from '../../portal/sync/useRefused.ts'
+import { HostFacts } from './Hosts.tsx'
+import { Written } from './Out.tsx'
+import type { MyFloating } from './words.ts'
+
+export function Arrive({ hostId }: { hostId: string }) {
+  const t = useT()
+  const asked = useOperation(getMyFloating, {})
+  return (
+    <Page title={t('mobile.floating.step.REPORT_IN')} back="/floating/hosts">
+      <Written />
+      <Asked asked={asked}>{(my) => <Here my={my} hostId={hostId} />}</Asked>
+    </Page>
+  )
+}
+
+function Here({ my: { registration }, hostId }: { my: MyFloating; hostId: string }) {
+  const t = useT()
+  const [, navigate] = useLocation()
+  const refused = useRefused(takeMyStep, registration === null ? {} : { registrationId: registration.id })
+  const [stepId] = useState(() => (refused?.body.action === 'REPORT_IN' ? refused.params.stepId : newId()))
+  const hosts = useOperation(listHosts, { query: {} })
+  const { run, busy, problem } = useAction(takeMyStep)
+  const host = hosts.data?.items.find(({ organisationId }) => organisationId === hostId)
+  const mayReport = registration?.may.includes('REPORT_IN') === true
+
+  function report() {
+    if (registration === null) return
+    run({ params: { registrationId: registration.id, stepId }, body: { action: 'REPORT_IN', on: today(), hostId } }).then(
+      () => navigate('/floating', { replace: true }),
+      () => {},
+    )
+  }
+
+  return (
+    <>
+      <section className="card">
+        <p className="lead">{host?.organisationName ?? t('mobile.floating.arrive.unnamed')}</p>
+        {host !== undefined && <HostFacts host={host} />}
+      </section>
+      {mayReport ? (
+        <>
+          <p className="quiet">{t('mobile.floating.arrive.follows')}</p>
+          <Wrong problem={problem} />
+          <button type="button" className="button wide" disabled={busy} onClick={report}>
+            {t('mobile.floating.arrive.here')}
+          </button>
+        </>
+      ) : (
+        <p className="nothing">
+          {t(
+            registration === null
+              ? 'mobile.floating.arrive.notOut'
+              : registration.hostId === hostId
+                ? 'mobile.floating.arrive.done'
+                : registration.state === 'REGISTERED_OUT'
+                  ? 'mobile.floating.arrive.noPass'
+                  : 'mobile.floating.arrive.elsewhere',
+            { host: registration?.hostName ?? '' },
+          )}
+        </p>
+      )}
+    </>
+  )
+}

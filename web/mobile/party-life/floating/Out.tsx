@@ -1,0 +1,294 @@
+/** 外出登记: not away — the form; away — where it stands, what comes next, what has a date, and the steps one may take oneself. */
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { floatReasons, getMyFloating, registerMyself, takeMyStep } from '#contract/party-life/floating'
+import { getMyLetter } from '#contract/portal/papers'
+import { floatSteps, floatStateWords, isAway } from '#rules'
+import { callForFile } from '../../../shared/client.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useSync } from '../../../shared/offline/useSync.ts'
+import { useOperation, useSending } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { useElder } from '../../../shared/appearance.ts'
+import { canShare, keepFile, shareFile, useFile } from '../../../shared/download.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { showShortDay, thisYear } from '../../ui/days.ts'
+import { Facts } from '../../ui/Facts.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { ReadAloud } from '../../ui/ReadAloud.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { Why } from '../../ui/Why.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { useRefused } from '../../portal/sync/useRefused.ts'
+import { RegistrationForm } from './RegistrationForm.tsx'
+import { BackSheet, StepSheet } from './Steps.tsx'
+import { byUrgency, type Clock, type MyFloating, nextNameOf, nextOf, type Registration } from './words.ts'
+
+export function Out() {
+  const t = useT()
+  const { me } = useSession()
+  const asked = useOperation(getMyFloating, {}, { enabled: me.member !== null })
+  // Of somebody away everything is kept here; who is not can still register, without a network too.
+  const unknown = asked.data === undefined && asked.error?.code === 'OFFLINE'
+  return (
+    <Page title={t('mobile.floating.title')} back="/me">
+      {me.member === null ? (
+        <Empty text={t('mobile.floating.noMember')} />
+      ) : (
+        <>
+          <Written />
+          {unknown ? (
+            <Standing my={{ registration: null, homeId: me.member.organisationId, homeName: me.member.organisationName, contacts: [] }} />
+          ) : (
+            <Asked asked={asked}>{(my) => <Standing my={my} />}</Asked>
+          )}
+        </>
+      )}
+    </Page>
+  )
+}
+
+/** What was done here and has not arrived: safe, and on its way by itself. */
+export function Written() {
+  const t = useT()
+  const { waiting } = useSync()
+  const written = waiting.filter(({ operation }) => operation === registerMyself.id || operation === takeMyStep.id)
+  return written.map(({ id, operation, body }) => (
+    <p key={id} className="card wait" role="status">
+      {t('mobile.floating.written', {
+        what:
+          operation === registerMyself.id ? t('mobile.floating.title') : t(`mobile.floating.step.${(body as { action: string }).action}`),
+      })}
+    </p>
+  ))
+}
+
+function Standing({ my }: { my: MyFloating }) {
+  const t = useT()
+  const { waiting } = useSync()
+  const sending = useSending()
+  const [asked, setAgain] = useState<boolean>()
+  const refused = useRefused(registerMyself)
+  const { registration } = my
+  const again = asked ?? (refused !== undefined && registration !== null && !isAway(registration.state))
+  if (registration === null || again) {
+    // What was written down without a network is not asked for a second time; the form that is being sent stays until it is answered.
+    if (!sending && waiting.some(({ operation }) => operation === registerMyself.id)) return null
+    return (
+      <>
+        <p className="quiet">{t('mobile.floating.about')}</p>
+        <RegistrationForm my={my} onDone={() => setAgain(false)} />
+        <Ways away={false} />
+      </>
+    )
+  }
+  return (
+    <>
+      <Where registration={registration} />
+      {isAway(registration.state) ? (
+        <>
+          <Own my={my} registration={registration} />
+          <Dated clocks={registration.clocks} />
+        </>
+      ) : (
+        <button type="button" className="button outline wide" onClick={() => setAgain(true)}>
+          {t('mobile.floating.again')}
+        </button>
+      )}
+      <Ways away />
+      <About registration={registration} />
+      <History registration={registration} />
+    </>
+  )
+}
+
+/** Where it stands, in words, and what happens next. */
+function Where({ registration }: { registration: Registration }) {
+  const t = useT()
+  const say = useSay()
+  const elder = useElder()
+  const state = say(floatStateWords[registration.state])
+  const next = t(`mobile.floating.next.${nextNameOf(registration)}`, nextOf(registration))
+  return (
+    <section className={`card ${registration.state === 'LOST_CONTACT' ? 'late-edge' : 'ok-edge'}`} aria-label={t('mobile.floating.state')}>
+      <p className="lead floating-state">{state}</p>
+      <p>{next}</p>
+      {nextNameOf(registration) === 'LETTER' && <Letter />}
+      {elder && <ReadAloud text={[state, next].join('。')} />}
+    </section>
+  )
+}
+
+/** 党员证明信, handed to another app or kept. */
+function Letter() {
+  const t = useT()
+  const { take, taking, problem } = useFile(() => callForFile(getMyLetter, {}), canShare() ? shareFile : keepFile)
+  return (
+    <>
+      <button type="button" className="button" disabled={taking !== undefined} onClick={() => take('')}>
+        {t('mobile.floating.letter')}
+      </button>
+      <Wrong problem={problem} />
+    </>
+  )
+}
+
+/** What the member may do now. */
+function Own({ my, registration }: { my: MyFloating; registration: Registration }) {
+  const t = useT()
+  const [chosen, setOpen] = useState<'MOVE' | 'REPORT_BACK' | 'CHANGE' | 'BACK' | null>()
+  const close = () => setOpen(null)
+  // What came back refused is open again, until it is closed.
+  const changed = useRefused(registerMyself, { registrationId: registration.id })
+  const step = useRefused(takeMyStep, { registrationId: registration.id })?.body.action
+  const refused = changed !== undefined ? 'CHANGE' : step === 'MOVE' || step === 'REPORT_BACK' ? step : null
+  const open = chosen === undefined ? refused : chosen
+  const { waiting } = useSync()
+  // A step that was taken here and has not arrived is not offered again.
+  const taken = waiting.filter(({ operation }) => operation === takeMyStep.id).map(({ body }) => (body as { action: string }).action)
+  const may = registration.may.filter((action) => !taken.includes(action))
+  const isNew = registration.state === 'REGISTERED_OUT'
+  const ways = [may.includes('REPORT_BACK') && 'REPORT_BACK', may.includes('MOVE') && 'MOVE', isNew ? 'CHANGE' : 'BACK'] as const
+  if (open === 'CHANGE') return <RegistrationForm my={my} before={registration} onDone={close} />
+  return (
+    <>
+      <div className="acts">
+        {may.includes('REPORT_IN') && (
+          <Link href="/floating/hosts" className="button">
+            {t('mobile.floating.findHost')}
+          </Link>
+        )}
+        {ways.map(
+          (way) =>
+            way && (
+              <button
+                key={way}
+                type="button"
+                className="button outline"
+                aria-haspopup={way === 'CHANGE' ? undefined : 'dialog'}
+                onClick={() => setOpen(way)}
+              >
+                {t(`mobile.floating.step.${way}`)}
+              </button>
+            ),
+        )}
+        {may.includes('REPORT_BACK') && (
+          <Link href="/services/transfer/apply" className="button outline">
+            {t('mobile.floating.step.TRANSFER')}
+          </Link>
+        )}
+      </div>
+      {open === 'BACK' && <BackSheet registration={registration} onClose={close} />}
+      {(open === 'MOVE' || open === 'REPORT_BACK') && <StepSheet key={open} registration={registration} way={open} onClose={close} />}
+    </>
+  )
+}
+
+/** What has a date: each asks for something, says by when, and opens into its article. */
+function Dated({ clocks }: { clocks: readonly Clock[] }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const [asking, setAsking] = useState<Clock>()
+  if (clocks.length === 0) return null
+  return (
+    <section aria-labelledby="dated">
+      <h2 id="dated">{t('mobile.floating.clocks')}</h2>
+      <ul className="verdicts">
+        {byUrgency(clocks).map((clock) => (
+          <li key={clock.ruleId} className={clock.late ? 'card late-edge' : 'card'}>
+            <div className="apart">
+              <b>
+                {clock.late && <i aria-hidden="true">! </i>}
+                {t(clock.late ? 'mobile.floating.late' : 'mobile.duty.by', { day: showShortDay(clock.dueOn, language) })}
+              </b>
+              <button type="button" className="text" onClick={() => setAsking(clock)}>
+                {t('mobile.duty.why')}
+              </button>
+            </div>
+            <p>{say(clock.sentence)}</p>
+          </li>
+        ))}
+      </ul>
+      {asking !== undefined && <Why ruleId={asking.ruleId} sentence={asking.sentence} onClose={() => setAsking(undefined)} />}
+    </section>
+  )
+}
+
+/** The other pages of somebody away. */
+function Ways({ away }: { away: boolean }) {
+  const t = useT()
+  const ofAbsence = [
+    { href: '/pass', name: t('mobile.pass.title') },
+    { href: '/floating/month', name: t('mobile.floating.month.title') },
+    { href: `/floating/year/${thisYear()}`, name: t('mobile.floating.year.title') },
+  ]
+  return <Rows rows={[...(away ? ofAbsence : []), { href: '/floating/hosts', name: t('mobile.floating.hosts.title') }]} />
+}
+
+/** What is on record, as home and host see it too. */
+function About({ registration }: { registration: Registration }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const { destination, destinationName, hostName, branchName } = registration
+  return (
+    <section aria-labelledby="about-out">
+      <h2 id="about-out">{t('mobile.floating.onRecord')}</h2>
+      <div className="card">
+        <Facts
+          rows={[
+            [t('mobile.floating.host'), hostName === '' && isAway(registration.state) ? t('mobile.floating.noHost') : hostName],
+            [t('mobile.floating.branch'), branchName === hostName ? '' : branchName],
+            [t('mobile.floating.home'), registration.homeName],
+            [t('mobile.floating.contact'), registration.contactName],
+            [t('mobile.floating.why'), t(floatReasons.words[registration.reason])],
+            [t('mobile.floating.to'), [destinationName, destination.unit].filter((part) => part !== '').join(' · ')],
+            [t('mobile.floating.where'), t(destination.fixed ? 'mobile.floating.form.fixedYes' : 'mobile.floating.form.fixedNo')],
+            [t('mobile.floating.outOn'), showDay(registration.outOn, language)],
+            [t('mobile.floating.back'), registration.expectedBackOn === null ? '' : showDay(registration.expectedBackOn, language)],
+            [t('mobile.floating.reportedOn'), registration.reportedOn === null ? '' : showDay(registration.reportedOn, language)],
+          ]}
+        />
+        {registration.advice.map(({ ruleId, sentence }) => (
+          <p key={ruleId} className="quiet">
+            {say(sentence)}
+          </p>
+        ))}
+        <p className="note">{t('mobile.floating.same')}</p>
+      </div>
+    </section>
+  )
+}
+
+export function History({ registration }: { registration: Registration }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const entries = registration.entries.toSorted((one, other) => other.at.localeCompare(one.at))
+  return (
+    <section aria-labelledby="history">
+      <h2 id="history">{t('mobile.floating.history')}</h2>
+      <ol className="card dated">
+        {entries.map((entry) => (
+          <li key={entry.id}>
+            <time dateTime={entry.on}>{showShortDay(entry.on, language)}</time>
+            <p>
+              <b>{say(floatSteps[entry.action])}</b> <span className="quiet">{entry.byName}</span>
+              {entry.how !== '' && <small>{t(`mobile.floating.how.${entry.how}`)}</small>}
+              {entry.note !== '' && <small className="prose">{entry.note}</small>}
+            </p>
+          </li>
+        ))}
+        <li>
+          <time dateTime={registration.outOn}>{showShortDay(registration.outOn, language)}</time>
+          <p>
+            <b>{t('mobile.floating.title')}</b>
+          </p>
+        </li>
+      </ol>
+    </section>
+  )
+}

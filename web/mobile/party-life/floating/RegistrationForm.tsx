@@ -1,0 +1,166 @@
+/** 外出登记: a few questions, and before anything is sent what is advised — a letter, a transfer or the pass — with its article. */
+import { useState, type FormEvent } from 'react'
+import { floatReasons, registerMyself } from '#contract/party-life/floating'
+import { departureAdvice } from '#rules'
+import type { Problem } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useSync } from '../../../shared/offline/useSync.ts'
+import { useAction } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Loading } from '../../../shared/states.tsx'
+import { useDraft } from '../meetings/meeting/draft.ts'
+import { today } from '../../ui/days.ts'
+import { Choice } from '../../ui/Choice.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { People } from '../../ui/People.tsx'
+import { Why } from '../../ui/Why.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { type Refused, useRefused } from '../../portal/sync/useRefused.ts'
+import { DestinationFields, destinationOf, goingAgain, type Going, nowhere } from './DestinationFields.tsx'
+import { areaNameOf, type MyFloating, type Registration } from './words.ts'
+
+/** What is said at its own field. */
+const fields = ['body.destination', 'body.reason', 'body.outOn', 'body.expectedBackOn', 'body.contactId']
+
+interface RegistrationFormProps {
+  my: MyFloating
+  /** A registration that is corrected; undefined for a new one. */
+  before?: Registration | undefined
+  onDone: () => void
+}
+
+interface Typed {
+  reason: (typeof floatReasons)[number]
+  going: Going
+  outOn: string
+  backOn: string
+  contactId: string
+  /** Of the registration upon which this was typed. */
+  version: number | undefined
+}
+
+/** It opens when it is known whether what was written here before has been refused. */
+export function RegistrationForm(props: RegistrationFormProps) {
+  const { open } = useSync()
+  const refused = useRefused(registerMyself, props.before && { registrationId: props.before.id })
+  return open ? <Form {...props} refused={refused} /> : <Loading />
+}
+
+function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused: Refused<typeof registerMyself> | undefined }) {
+  const t = useT()
+  const first = refused?.body ?? before
+  const [id] = useState(() => before?.id ?? refused?.params.registrationId ?? newId())
+  const nameOf = (province: string) => t(`mobile.floating.place.${province}`, { lng: 'zh' })
+  const { me } = useSession()
+  const draft = useDraft<Typed>(`away.${before?.id ?? ''}`, me.accountId, {
+    reason: first?.reason ?? 'WORK',
+    going: first === undefined ? nowhere : goingAgain(first.destination, refused || !before ? '' : areaNameOf(before), nameOf),
+    outOn: first?.outOn ?? today(),
+    backOn: first?.expectedBackOn ?? '',
+    contactId: first?.contactId ?? '',
+    version: before?.version,
+  })
+  const { reason, going, outOn, backOn, contactId, version } = draft.value
+  const registering = useAction(registerMyself)
+  const { run, busy } = registering
+  const problem = registering.problem ?? refused?.problem ?? null
+  const expectedBackOn = backOn === '' ? null : backOn
+
+  async function submit(event: FormEvent) {
+    event.preventDefault()
+    const body = {
+      reason,
+      destination: destinationOf(going),
+      outOn,
+      expectedBackOn,
+      contactId: contactId === '' ? null : contactId,
+      note: before?.note ?? '',
+      version,
+    }
+    try {
+      await run({ params: { registrationId: id }, body })
+    } catch (error) {
+      // The form goes on with what came back, upon what is on record by then.
+      if ((error as Problem).code === 'STALE_VERSION') draft.clear()
+      throw error
+    }
+    draft.clear()
+    onDone()
+  }
+
+  return (
+    <form onSubmit={(event) => void submit(event).catch(() => {})} noValidate aria-label={t('mobile.floating.title')}>
+      <section className="card">
+        <Choice
+          label={t('mobile.floating.form.reason')}
+          value={reason}
+          options={floatReasons.map((value) => ({ value, name: t(floatReasons.words[value]) }))}
+          onChange={(next) => draft.change({ reason: next })}
+        />
+        <DestinationFields going={going} problem={problem} onChange={(next) => draft.change({ going: next })} />
+      </section>
+      <section className="card">
+        <div className="pair">
+          <Field label={t('mobile.floating.form.outOn')} wrong={problem?.of('body.outOn')}>
+            {(attributes) => (
+              <input {...attributes} type="date" value={outOn} onChange={(event) => draft.change({ outOn: event.target.value })} />
+            )}
+          </Field>
+          <Field label={t('mobile.floating.form.backOn')} wrong={problem?.of('body.expectedBackOn')}>
+            {(attributes) => (
+              <input
+                {...attributes}
+                type="date"
+                min={outOn}
+                value={backOn}
+                onChange={(event) => draft.change({ backOn: event.target.value })}
+              />
+            )}
+          </Field>
+        </div>
+        <p className="note">{t('mobile.floating.form.backHint')}</p>
+        <Field label={t('mobile.floating.form.contact')} hint={t('mobile.floating.form.contactHint')} wrong={problem?.of('body.contactId')}>
+          {(attributes) => (
+            <People
+              {...attributes}
+              none={t('mobile.floating.form.contactNone')}
+              people={my.contacts}
+              value={contactId}
+              onChange={(next) => draft.change({ contactId: next })}
+            />
+          )}
+        </Field>
+      </section>
+      {outOn !== '' && <Advised outOn={outOn} expectedBackOn={expectedBackOn} fixed={going.fixed} />}
+      <Wrong problem={problem} except={fields} />
+      <button type="submit" className="button wide" disabled={busy || going.code === '' || outOn === ''}>
+        {t(before === undefined ? 'mobile.floating.form.send' : 'mobile.floating.form.change')}
+      </button>
+      <p className="note">
+        {t(going.code === '' ? 'mobile.floating.form.missing' : 'mobile.floating.form.seenBy', { branch: my.homeName })}
+      </p>
+    </form>
+  )
+}
+
+/** What the rules advise for these answers, before they are sent. */
+function Advised(departure: Parameters<typeof departureAdvice>[0]) {
+  const t = useT()
+  const say = useSay()
+  const [asking, setAsking] = useState(false)
+  const { me } = useSession()
+  const { advice, ruleId, sentence } = departureAdvice(departure, me.member?.county ?? '')
+  return (
+    <section className="card ok-edge" aria-live="polite" aria-label={t('mobile.floating.advice.title')}>
+      <div className="apart">
+        <b>{t(`mobile.floating.advice.${advice}`)}</b>
+        <button type="button" className="text" onClick={() => setAsking(true)}>
+          {t('mobile.duty.why')}
+        </button>
+      </div>
+      <p className="quiet">{say(sentence)}</p>
+      {asking && <Why ruleId={ruleId} sentence={sentence} onClose={() => setAsking(false)} />}
+    </section>
+  )
+}

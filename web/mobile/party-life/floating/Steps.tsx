@@ -1,0 +1,107 @@
+/** What the member does from afar: another place, a word to the branch at home, another day of return. */
+import { useState } from 'react'
+import { registerMyself, takeMyStep } from '#contract/party-life/floating'
+import { getMyLedger } from '#contract/party-life/participations'
+import { floatSteps } from '#rules'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { thisYear, today } from '../../ui/days.ts'
+import { Field } from '../../ui/Field.tsx'
+import { FormSheet } from '../../ui/FormSheet.tsx'
+import { useRefused } from '../../portal/sync/useRefused.ts'
+import { DestinationFields, destinationOf, goingAgain, type Going, nowhere } from './DestinationFields.tsx'
+import type { Registration } from './words.ts'
+
+interface StepProps {
+  registration: Registration
+  onClose: () => void
+}
+
+/** A step of one's own, as the rules ask it; one that came back refused stands again as it was sent, under its id. */
+export function StepSheet({ registration, way: action, onClose }: StepProps & { way: 'MOVE' | 'REPORT_BACK' }) {
+  const t = useT()
+  const { id, homeName: branch, hostName: host } = registration
+  const { asks = {} } = floatSteps[action]
+  const last = useRefused(takeMyStep, { registrationId: id })
+  const refused = last?.body.action === action ? last : undefined
+  const [stepId] = useState(() => refused?.params.stepId ?? newId())
+  const { run, busy, problem: now } = useAction(takeMyStep)
+  const problem = now ?? refused?.problem ?? null
+  const sent = refused?.body.destination
+  const [going, setGoing] = useState<Going>(() =>
+    sent ? goingAgain(sent, '', (province) => t(`mobile.floating.place.${province}`, { lng: 'zh' })) : nowhere,
+  )
+  const [own, setOwn] = useState(refused?.body.note)
+  // What is on record is filled in: nobody writes down twice what is known.
+  const { draft } = useOperation(getMyLedger, { params: { year: thisYear() } }, { enabled: action === 'REPORT_BACK' }).data ?? {}
+  const text = own ?? draft ?? ''
+  const note = text.trim()
+  return (
+    <FormSheet
+      title={t(`mobile.floating.step.${action}`)}
+      act={t(`mobile.floating.send.${action}`)}
+      ready={asks.destination === undefined ? text.trim() !== '' : going.code !== ''}
+      busy={busy}
+      problem={problem}
+      fields={['body.destination', 'body.note']}
+      onSend={() =>
+        run({
+          params: { registrationId: id, stepId },
+          body: { action, on: today(), ...(asks.destination === undefined ? { note } : { destination: destinationOf(going) }) },
+        })
+      }
+      onClose={onClose}
+    >
+      {asks.destination !== undefined && (
+        <>
+          <p>{t(host === '' ? 'mobile.floating.move.before' : 'mobile.floating.move.leaves', { host })}</p>
+          <DestinationFields going={going} problem={problem} onChange={setGoing} />
+        </>
+      )}
+      {asks.note !== undefined && (
+        <Field
+          label={t('mobile.floating.report.text', { branch })}
+          hint={t(draft === undefined ? 'mobile.floating.report.own' : 'mobile.floating.report.drafted', {
+            branch,
+          })}
+          wrong={problem?.of('body.note')}
+        >
+          {(attributes) => (
+            <textarea {...attributes} rows={8} maxLength={1000} value={text} onChange={(event) => setOwn(event.target.value)} />
+          )}
+        </Field>
+      )}
+    </FormSheet>
+  )
+}
+
+/** Home earlier, or away for longer: the day is put right, and home is told. */
+export function BackSheet({ registration, onClose }: StepProps) {
+  const t = useT()
+  const { id, reason, destination, outOn, contactId, note, version } = registration
+  const [backOn, setBackOn] = useState(registration.expectedBackOn ?? '')
+  const { run, busy, problem } = useAction(registerMyself)
+  const body = { reason, destination, outOn, contactId, note, version, expectedBackOn: backOn === '' ? null : backOn }
+  return (
+    <FormSheet
+      title={t('mobile.floating.step.BACK')}
+      act={t('mobile.floating.send.BACK')}
+      busy={busy}
+      problem={problem}
+      fields={['body.expectedBackOn']}
+      onSend={() => run({ params: { registrationId: id }, body })}
+      onClose={onClose}
+    >
+      <Field
+        label={t('mobile.floating.form.backOn')}
+        hint={t('mobile.floating.homeward.hint', { branch: registration.homeName })}
+        wrong={problem?.of('body.expectedBackOn')}
+      >
+        {(attributes) => (
+          <input {...attributes} type="date" min={outOn} value={backOn} onChange={(event) => setBackOn(event.target.value)} />
+        )}
+      </Field>
+    </FormSheet>
+  )
+}

@@ -1,0 +1,188 @@
+/** 轮到您: members who are away or guests here, each with the one thing that waits for the branch's secretary. */
+import { useState } from 'react'
+import { Link, useSearch } from 'wouter'
+import type { z } from 'zod'
+import { type FloatTurn as FloatTurnShape, getRegistration, listFloatTurns, putRegistration, takeStep } from '#contract/party-life/floating'
+import { listMembers } from '#contract/directory/members'
+import { floatStateWords } from '#rules'
+import { newId } from '../../../shared/device.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { may } from '../meetings/meeting/gathering.ts'
+import { PhoneNumber } from '../../portal/identity/notices/Ring.tsx'
+import { today } from '../../ui/days.ts'
+import { Field } from '../../ui/Field.tsx'
+import { FormSheet } from '../../ui/FormSheet.tsx'
+import { OneOf } from '../../ui/OneOf.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Sure } from '../../ui/Sure.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { Disputes } from './Disputes.tsx'
+import { History } from './Out.tsx'
+
+type FloatTurn = z.output<typeof FloatTurnShape>
+type Person = FloatTurn['people'][number]
+
+export function Turns() {
+  const t = useT()
+  const search = useSearch()
+  const { post } = useSession()
+  const say = useSay()
+  const writes = may(post, 'write:floating')
+  const turns = useOperation(listFloatTurns, {}, { enabled: writes }).data?.items ?? []
+  const organisationId = post?.organisationId ?? ''
+  const asked = new URLSearchParams(search).get('id')
+  return (
+    <Page title={t('mobile.floating.turns.title')} back="/">
+      {!writes && <Empty text={t('mobile.floating.turns.notYours')} />}
+      {writes && turns.length === 0 && <Empty text={t('mobile.floating.turns.none')} />}
+      {turns.map((turn) => (
+        <section key={turn.turn} aria-labelledby={turn.turn}>
+          <h2 id={turn.turn}>{say(turn.title)}</h2>
+          {turn.turn === 'ANSWER' && <Disputes organisationId={organisationId} />}
+          {(turn.turn === 'ANSWER' ? [] : turn.people).map((person) => (
+            <article key={person.registrationId} className="card">
+              <h3>{person.name}</h3>
+              <p className="quiet">{person.about}</p>
+              <OneThing turn={turn} person={person} organisationId={organisationId} />
+            </article>
+          ))}
+          {turn.turn === 'TRANSFER' && (
+            <Link href="/transfers" className="button outline wide">
+              {t('mobile.floating.turns.transfer')}
+            </Link>
+          )}
+        </section>
+      ))}
+      {writes && asked !== null && <About organisationId={organisationId} registrationId={asked} />}
+      {writes && (
+        <a className="button outline small" href={`/console/floating${search === '' ? '' : `?${search}`}`}>
+          {t('mobile.floating.turns.all')}
+        </a>
+      )}
+    </Page>
+  )
+}
+
+/** Whom a notice speaks of: where they stand, and what they reported. Nothing, when they are not looked after from here any more. */
+function About({ organisationId, registrationId }: { organisationId: string; registrationId: string }) {
+  const say = useSay()
+  const { data: registration } = useOperation(getRegistration, { params: { organisationId, registrationId } })
+  if (registration === undefined) return null
+  const { name, state, destinationName, branchName, hostName } = registration
+  return (
+    <>
+      <section className="card" aria-label={name}>
+        <h2>{name}</h2>
+        <p>{[say(floatStateWords[state]), destinationName, branchName || hostName].filter((part) => part !== '').join(' · ')}</p>
+      </section>
+      <History registration={registration} />
+    </>
+  )
+}
+
+interface ThingProps {
+  turn: FloatTurn
+  person: Person
+  organisationId: string
+}
+
+/** The one button; what a committee does needs the console. */
+function OneThing({ turn: { turn, side, act: word }, person, organisationId }: ThingProps) {
+  const t = useT()
+  const act = useSay()(word)
+  const [stepId] = useState(newId)
+  const [backId] = useState(newId)
+  const [open, setOpen] = useState<'CONTACT' | 'RETURN'>()
+  const returning = useAction(takeStep)
+  const { run, busy, problem } = useAction(takeStep)
+  const { registrationId, memberId } = person
+  if (turn === 'ISSUE' || turn === 'RENEW') return null
+  const back = () =>
+    void returning
+      .run({ params: { organisationId, registrationId, stepId: backId }, body: { action: 'RETURN', on: today() } })
+      .catch(() => {})
+  const isPaper = turn === 'ASSIGN' || turn === 'CERTIFY'
+  const step = isPaper ? { action: turn } : ({ action: 'CONTACT', how: 'TALK' } as const)
+  const take = () => void run({ params: { organisationId, registrationId, stepId }, body: { ...step, on: today() } }).catch(() => {})
+  return (
+    <>
+      <Wrong problem={problem} />
+      <div className="card-acts">
+        {!isPaper && turn !== 'NAME_CONTACT' && side === 'OUT' && (
+          <PhoneNumber organisationId={organisationId} memberId={memberId} title={act} />
+        )}
+        {turn === 'RETURN' && (
+          <button type="button" className="button small" aria-haspopup="dialog" onClick={() => setOpen('RETURN')}>
+            {t('mobile.floating.turns.back')}
+          </button>
+        )}
+        {turn === 'NAME_CONTACT' ? (
+          <button type="button" className="button small" aria-haspopup="dialog" onClick={() => setOpen('CONTACT')}>
+            {act}
+          </button>
+        ) : (
+          <button type="button" className="button small" disabled={busy} onClick={take}>
+            {turn === 'CERTIFY' ? act : t(`mobile.floating.turns.${turn === 'ASSIGN' ? 'here' : turn === 'RETURN' ? 'notYet' : 'spoke'}`)}
+          </button>
+        )}
+      </div>
+      {open === 'CONTACT' && <NameContact person={person} organisationId={organisationId} onClose={() => setOpen(undefined)} />}
+      {open === 'RETURN' && (
+        <Sure
+          title={t('mobile.floating.turns.back')}
+          act={t('mobile.floating.turns.inspected')}
+          back={t('mobile.floating.turns.notYet')}
+          busy={returning.busy}
+          problem={returning.problem}
+          onAct={back}
+          onClose={() => setOpen(undefined)}
+        >
+          <p>{t('mobile.floating.turns.backFollows', { name: person.name })}</p>
+        </Sure>
+      )}
+    </>
+  )
+}
+
+/** 支部联系人: another member of the branch, who keeps contact. */
+function NameContact({ person, organisationId, onClose }: Omit<ThingProps, 'turn'> & { onClose: () => void }) {
+  const t = useT()
+  const [contactId, setContactId] = useState('')
+  const { registrationId, memberId, name } = person
+  const { data: registration } = useOperation(getRegistration, { params: { organisationId, registrationId } })
+  const members = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }).data?.items ?? []
+  const { run, busy, problem } = useAction(putRegistration)
+  async function save() {
+    if (registration === undefined) return
+    const { reason, destination, outOn, expectedBackOn, note, version } = registration
+    const body = { memberId, reason, destination, outOn, expectedBackOn, note, version, contactId }
+    await run({ params: { organisationId, registrationId }, body })
+  }
+  return (
+    <FormSheet
+      title={t('mobile.floating.turns.contactOf', { name })}
+      act={t('mobile.floating.turns.save')}
+      ready={contactId !== '' && registration !== undefined}
+      busy={busy}
+      problem={problem}
+      fields={['body.contactId']}
+      onSend={save}
+      onClose={onClose}
+    >
+      <Field label={t('mobile.floating.contact')} wrong={problem?.of('body.contactId')}>
+        {(attributes) => (
+          <OneOf
+            {...attributes}
+            none={t('mobile.floating.turns.choose')}
+            value={contactId}
+            options={members.filter(({ id }) => id !== memberId).map(({ id, name: contact }) => ({ value: id, name: contact }))}
+            onChange={setContactId}
+          />
+        )}
+      </Field>
+    </FormSheet>
+  )
+}

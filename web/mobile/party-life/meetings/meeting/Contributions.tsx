@@ -1,0 +1,45 @@
+/** What members said from the way, and what whoever writes the record decides on it. */
+import { useContributions } from '../../../../shared/party-life/meetings/contributions.ts'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { Voice } from '../../../../shared/party-life/meetings/Voice.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+import type { Gathering } from './gathering.ts'
+
+/** Made on the way, received when there was a network again. */
+const lateMilliseconds = 600_000
+
+export function Contributions({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const language = useLanguage()
+  const { contributions, busy, problem } = useContributions(gathering)
+  if (contributions.length === 0) return null
+  return (
+    <section aria-labelledby="contributions">
+      <h2 id="contributions">{t('shared.way.title')}</h2>
+      <Wrong problem={problem} />
+      {contributions.map(({ id, name, text, voice, deviceAt, receivedAt, decided, choices }) => (
+        <div key={id} className="card said">
+          <p className="quiet">
+            <b>{name}</b> · {showMoment(deviceAt, language)}
+            {Date.parse(receivedAt) - Date.parse(deviceAt) > lateMilliseconds && (
+              <> · {t('mobile.way.arrived', { time: showMoment(receivedAt, language) })}</>
+            )}
+          </p>
+          {text !== '' && <p className="prose">{text}</p>}
+          {voice && <Voice of={voice} name={name} />}
+          <p className="quiet">{decided}</p>
+          {choices.length > 0 && (
+            <div className="card-acts">
+              {choices.map(({ isMain, word, choose }) => (
+                <button key={word} type="button" className={`button small${isMain ? '' : ' outline'}`} disabled={busy} onClick={choose}>
+                  {word}
+                </button>
+              ))}
+            </div>
+          )}
+        </div>
+      ))}
+    </section>
+  )
+}

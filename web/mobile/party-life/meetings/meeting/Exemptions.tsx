@@ -1,0 +1,199 @@
+/** 长期免到 and 送学上门: once a year who need not ask for leave each time, and when the branch went to them. */
+import { useState } from 'react'
+import { exemptionReasons, listExemptions, putExemption, putHomeVisit } from '#contract/party-life/exemptions'
+import { leaveReasons } from '#contract/party-life/meetings'
+import { listMembers } from '#contract/directory/members'
+import type { ReturnsOf } from '#contract/operation'
+import { showDay } from '../../../../shared/dates.ts'
+import { newId } from '../../../../shared/device.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { among, useAnswers } from '../../../../shared/questions.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Empty } from '../../../../shared/states.tsx'
+import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { thisYear, today } from '../../../ui/days.ts'
+import { FormSheet } from '../../../ui/FormSheet.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
+import { may } from './gathering.ts'
+
+type Item = ReturnsOf<typeof listExemptions>['items'][number]
+
+export function Exemptions() {
+  const t = useT()
+  const say = useSay()
+  const { post } = useSession()
+  const organisationId = post?.organisationId ?? ''
+  const writes = may(post, 'write:gathering')
+  const asked = useOperation(listExemptions, { params: { organisationId } }, { enabled: writes })
+  const items = asked.data?.items ?? []
+  const refused = useRefused(putExemption, { organisationId })
+  const visit = useRefused(putHomeVisit, { organisationId })
+  // What came back refused is open again, until it is closed.
+  const [wanted, setAdding] = useState<boolean>()
+  const adding = wanted ?? (refused !== undefined && refused.body.version === undefined)
+  const [visited, setVisiting] = useState<Item | null>()
+  const visiting = visited === undefined ? items.find(({ id }) => id === visit?.params.exemptionId) : visited
+  return (
+    <Page
+      title={t('mobile.exempt.title')}
+      back="/meetings"
+      foot={
+        writes && (
+          <div className="acts">
+            <button type="button" className="button" aria-haspopup="dialog" onClick={() => setAdding(true)}>
+              {t('mobile.exempt.add')}
+            </button>
+          </div>
+        )
+      }
+    >
+      {writes ? (
+        <Asked asked={asked}>
+          {({ items: all, means }) => (
+            <>
+              {all.length === 0 && <Empty text={t('mobile.exempt.empty')} />}
+              {all.map((item) => (
+                <Person key={item.id} item={item} organisationId={organisationId} onVisit={() => setVisiting(item)} />
+              ))}
+              {means.map(({ ruleId, sentence }) => (
+                <p key={ruleId} className="note">
+                  {say(sentence)}
+                </p>
+              ))}
+            </>
+          )}
+        </Asked>
+      ) : (
+        <Empty text={t('mobile.plan.notYours')} />
+      )}
+      {adding && <Add organisationId={organisationId} known={items} refused={refused} onClose={() => setAdding(false)} />}
+      {visiting && <Visit organisationId={organisationId} item={visiting} refused={visit} onClose={() => setVisiting(null)} />}
+    </Page>
+  )
+}
+
+function Person({ item, organisationId, onVisit }: { item: Item; organisationId: string; onVisit: () => void }) {
+  const t = useT()
+  const language = useLanguage()
+  const { run, busy, problem } = useAction(putExemption)
+  const { id: exemptionId, memberId, year, reason, version } = item
+  const end = () =>
+    void run({
+      params: { organisationId, exemptionId },
+      body: { memberId, year, reason, version, endedOn: today() },
+    }).catch(() => {})
+  return (
+    <section className="card said" aria-label={item.name}>
+      <p>
+        <b>{item.name}</b> · {t(leaveReasons.words[reason])}
+      </p>
+      <p className="quiet">
+        {item.endedOn === null
+          ? t('mobile.exempt.year', { year, name: item.setByName })
+          : t('mobile.exempt.ended', { day: showDay(item.endedOn, language) })}
+      </p>
+      {item.visits.length > 0 && (
+        <ul>
+          {item.visits.map((visit) => (
+            <li key={visit.id}>
+              {t('mobile.exempt.visited', { day: showDay(visit.on, language), visitors: visit.visitors, brought: visit.brought })}
+            </li>
+          ))}
+        </ul>
+      )}
+      <Wrong problem={problem} />
+      <div className="card-acts">
+        <button type="button" className="button small" aria-haspopup="dialog" onClick={onVisit}>
+          {t('mobile.exempt.visit')}
+        </button>
+        {item.endedOn === null && (
+          <button type="button" className="text quiet" disabled={busy} onClick={end}>
+            {t('mobile.exempt.end')}
+          </button>
+        )}
+      </div>
+    </section>
+  )
+}
+
+interface AddProps {
+  organisationId: string
+  known: readonly Item[]
+  /** What was sent here and refused. */
+  refused: Refused<typeof putExemption> | undefined
+  onClose: () => void
+}
+
+function Add({ organisationId, known, refused, onClose }: AddProps) {
+  const t = useT()
+  const { me } = useSession()
+  const people = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }).data?.items ?? []
+  const [exemptionId] = useState(() => refused?.params.exemptionId ?? newId())
+  const answers = useAnswers({ memberId: refused?.body.memberId ?? '', reason: refused?.body.reason ?? 'AGE_OR_DISABILITY' })
+  const { run, busy, problem } = useAction(putExemption)
+  // Nobody exempts themselves.
+  const taken = new Set([me.member?.memberId, ...known.filter(({ endedOn }) => endedOn === null).map(({ memberId }) => memberId)])
+  const free = people.filter(({ id }) => !taken.has(id))
+  return (
+    <FormSheet
+      title={t('mobile.exempt.add')}
+      answers={answers}
+      asks={{
+        memberId: {
+          type: 'one of',
+          label: t('mobile.exempt.who'),
+          none: t('mobile.exempt.choose'),
+          ...among(free.map(({ id, name }) => [id, name])),
+        },
+        reason: {
+          type: 'one of',
+          label: t('mobile.exempt.why'),
+          spread: true,
+          ...among(exemptionReasons.map((reason) => [reason, t(leaveReasons.words[reason])])),
+        },
+      }}
+      act={t('mobile.exempt.doAdd', { year: thisYear() })}
+      ready={answers.value.memberId !== ''}
+      busy={busy}
+      problem={problem ?? refused?.problem ?? null}
+      onSend={() => run({ params: { organisationId, exemptionId }, body: { ...answers.value, year: Number(thisYear()) } })}
+      onClose={onClose}
+    />
+  )
+}
+
+interface VisitProps {
+  organisationId: string
+  item: Item
+  /** What was sent here and refused. */
+  refused: Refused<typeof putHomeVisit> | undefined
+  onClose: () => void
+}
+
+function Visit({ organisationId, item, refused: last, onClose }: VisitProps) {
+  const t = useT()
+  const { me } = useSession()
+  const refused = last?.params.exemptionId === item.id ? last : undefined
+  const [visitId] = useState(() => refused?.params.visitId ?? newId())
+  const answers = useAnswers({ on: today(), visitors: me.name, brought: '', ...refused?.body })
+  const { run, busy, problem } = useAction(putHomeVisit)
+  return (
+    <FormSheet
+      title={t('mobile.exempt.visitTo', { name: item.name })}
+      answers={answers}
+      asks={{
+        on: { type: 'day', label: t('shared.plan.day') },
+        visitors: { type: 'text', label: t('mobile.exempt.visitors'), longest: 60 },
+        brought: { type: 'text', label: t('mobile.exempt.brought'), longest: 200, lines: 2 },
+      }}
+      act={t('mobile.exempt.doVisit')}
+      busy={busy}
+      problem={problem ?? refused?.problem ?? null}
+      onSend={() => run({ params: { organisationId, exemptionId: item.id, visitId }, body: answers.value })}
+      onClose={onClose}
+    />
+  )
+}

@@ -1,0 +1,69 @@
+/** Asking for leave: a reason in one tap, a note for those who want to say more. */
+import type { FormEvent } from 'react'
+import { useLocation } from 'wouter'
+import { askLeave } from '#contract/party-life/attendance'
+import { leaveReasons } from '#contract/party-life/meetings'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAnswers } from '../../../../shared/questions.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Fields } from '../../../ui/Fields.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+import { useRefused } from '../../../portal/sync/useRefused.ts'
+import { type GatheringPath, pathOf } from './gathering.ts'
+import { WithGathering } from './WithGathering.tsx'
+
+export function Leave(path: GatheringPath) {
+  const t = useT()
+  return (
+    <WithGathering {...path} title={t('mobile.leave.title')}>
+      {(gathering) => <LeaveForm gathering={gathering} />}
+    </WithGathering>
+  )
+}
+
+function LeaveForm({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const { me } = useSession()
+  const [, navigate] = useLocation()
+  const { organisationId, id: gatheringId } = gathering
+  const refused = useRefused(askLeave, { gatheringId })
+  const asking = useAction(askLeave)
+  const problem = asking.problem ?? refused?.problem ?? null
+  const answers = useAnswers({ reason: refused?.body.reason ?? 'WORK_DUTY', note: refused?.body.note ?? '' })
+  const back = pathOf(gathering)
+  const memberId = me.member?.memberId
+
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    if (memberId === undefined) return
+    asking.run({ params: { organisationId, gatheringId, memberId }, body: answers.value }).then(
+      () => navigate(back, { replace: true }),
+      () => {},
+    )
+  }
+
+  return (
+    <Page title={t('mobile.leave.title')} back={back}>
+      <form onSubmit={submit} noValidate>
+        <p className="lead">{gathering.title}</p>
+        <section className="card">
+          <Fields
+            {...answers}
+            asks={{
+              reason: { type: 'one of', label: t('mobile.leave.reason'), options: leaveReasons, spread: true },
+              note: { type: 'text', label: t('mobile.leave.note'), hint: t('mobile.leave.noteHint'), longest: 200, lines: 3 },
+            }}
+            wrong={(name) => problem?.of(`body.${name}`)}
+          />
+        </section>
+        <Wrong problem={problem} except={['body.note']} />
+        <button type="submit" className="button wide" disabled={asking.busy}>
+          {t('mobile.leave.send')}
+        </button>
+      </form>
+    </Page>
+  )
+}

@@ -1,0 +1,310 @@
+/** One gathering on one page, from notice to archive: what it is, where it stands, and the one thing to do next. */
+import { lazy, Suspense, useState } from 'react'
+import { Link, useLocation } from 'wouter'
+import { attendanceStates, capacities, gatheringModes, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
+import { isAhead, isSettled } from '#rules'
+import { Answers } from '../../../../shared/party-life/meetings/Answers.tsx'
+import { showMoment, showTime } from '../../../../shared/dates.ts'
+import { collectsAt } from '../../../../shared/membership/dues/collectsAt.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useElder } from '../../../../shared/appearance.ts'
+import { Names } from '../../../../shared/party-life/meetings/rollParts.tsx'
+import { ByVideo } from '../../../../shared/core/rooms/late.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { usePutOff } from '../../../../shared/party-life/meetings/postponement.ts'
+import { useVerdict, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
+import { Facts } from '../../../ui/Facts.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { ReadAloud } from '../../../ui/ReadAloud.tsx'
+import { Why } from '../../../ui/Why.tsx'
+import { TakeAway } from '../../../portal/papers/TakeAway.tsx'
+import { Acts } from './Acts.tsx'
+import { Contributions } from './Contributions.tsx'
+import { Fulfilled } from './Fulfilled.tsx'
+import { type Gathering, type GatheringPath, isPresent, may, pathOf } from './gathering.ts'
+import { Mine } from './Mine.tsx'
+import { Signatures } from './Signing.tsx'
+import { StateWord } from './StateWord.tsx'
+import { WithGathering } from './WithGathering.tsx'
+
+const StudyOfGathering = lazy(async () => ({ default: (await import('../../study/StudyOfGathering.tsx')).StudyOfGathering }))
+
+export function Meeting(path: GatheringPath) {
+  const t = useT()
+  return (
+    <WithGathering {...path} title={t('mobile.meeting.title')} back="/meetings">
+      {(gathering) => <Whole gathering={gathering} />}
+    </WithGathering>
+  )
+}
+
+function Whole({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const { me, post } = useSession()
+  const [, go] = useLocation()
+  const { organisationId, id: gatheringId } = gathering
+  const my = gathering.roster.find(({ memberId }) => memberId === me.member?.memberId)
+  return (
+    <Page title={gathering.title} back="/meetings" foot={<Acts gathering={gathering} my={my} />}>
+      <p className="meeting-state">
+        <StateWord id={gathering.id} state={gathering.state} late={gathering.lateEntry} />
+        {gathering.segments.map(({ id, kind }) => (
+          <span key={id} className="tag">
+            {t(segmentKinds.words[kind])}
+          </span>
+        ))}
+      </p>
+      {gathering.altered && (
+        <section className="card late-edge" role="alert">
+          {t('shared.altered')}
+        </section>
+      )}
+      <Suspense>{gathering.mode !== 'ONSITE' && <ByVideo gathering={gathering} join={() => go(`${pathOf(gathering)}/video`)} />}</Suspense>
+      <Verdicts gathering={gathering} />
+      {my !== undefined && gathering.state !== 'CANCELLED' && (
+        <p className="card apart my-line">
+          <span>{t('mobile.meeting.me')}</span>
+          <b>
+            <Mine my={my} />
+          </b>
+        </p>
+      )}
+      {isSettled(gathering.state) && may(post, 'read:duty') && <Fulfilled gathering={gathering} />}
+      <Notice gathering={gathering} />
+      {gathering.may.includes('callRoll') && (
+        <Link href={`${pathOf(gathering)}/door`} className="year-link">
+          {t('mobile.door.title')}
+          <Icon name="forward" />
+        </Link>
+      )}
+      {collectsAt(post, gathering) && (
+        <Link href={`/dues/book?part=collect&gathering=${gatheringId}`} className="year-link">
+          {t('shared.collectDues')}
+          <Icon name="forward" />
+        </Link>
+      )}
+      <Agenda gathering={gathering} />
+      {gathering.state !== 'CANCELLED' && (
+        <Suspense>
+          <StudyOfGathering organisationId={organisationId} gatheringId={gatheringId} />
+        </Suspense>
+      )}
+      {isAhead(gathering.state) && <Answers className="card" heading="h2" roster={gathering.roster} />}
+      {may(post, 'write:gathering', organisationId) || gathering.may.includes('confirm') ? (
+        <Roster gathering={gathering} />
+      ) : (
+        <Heads gathering={gathering} />
+      )}
+      <Resolutions gathering={gathering} />
+      <Minutes gathering={gathering} />
+      <Contributions gathering={gathering} />
+      <Signatures gathering={gathering} />
+      <Amendments gathering={gathering} />
+      <TakeAway gathering={gathering} />
+    </Page>
+  )
+}
+
+function Notice({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const language = useLanguage()
+  const elder = useElder()
+  const from = gathering.actualStart ?? gathering.plannedStart
+  const until = gathering.actualEnd ?? gathering.plannedEnd
+  const when = `${showMoment(from, language)}${until === null ? '' : ` – ${showTime(until, language)}`}`
+  const hosting = gathering.roster.find(({ memberId }) => memberId === gathering.hostId)
+  const rows = [
+    [t('mobile.meeting.when'), when],
+    [t('shared.plan.place'), gathering.place],
+    [t('shared.plan.mode'), t(gatheringModes.words[gathering.mode])],
+    [t('mobile.meeting.branch'), gathering.organisationName],
+    [t('shared.record.host'), gathering.hostName === '' ? (hosting?.name ?? '') : gathering.hostName],
+    [t('shared.record.recorder'), gathering.recorderName],
+    [t('shared.record.confirmer'), gathering.confirmedByName],
+    [t('shared.record.lateReason'), gathering.lateReason],
+    [t('mobile.meeting.cancelReason'), gathering.cancelReason],
+    [t('shared.putOff'), usePutOff(gathering)],
+  ] as const
+  return (
+    <section className="card">
+      <Facts rows={rows} />
+      {elder && <ReadAloud text={[gathering.title, ...rows.filter(([, value]) => value !== '').map((row) => row.join(' '))].join('，')} />}
+    </section>
+  )
+}
+
+/** Is each segment valid, by how many, by which article: the platform's own sentences. */
+function Verdicts({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useSay()
+  const look = useVerdict()
+  const [asking, setAsking] = useState<Gathering['verdicts'][number]>()
+  const verdicts = verdictsToShow(gathering)
+  if (verdicts.length === 0) return null
+  return (
+    <>
+      <ul className="verdicts">
+        {verdicts.map((verdict) => (
+          <li key={verdict.segmentId} className={`card ${look(verdict).tone}-edge`}>
+            <div className="apart">
+              <b>
+                <i aria-hidden="true">{look(verdict).sign} </i>
+                {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: look(verdict).word })}
+              </b>
+              {verdict.ruleId !== null && (
+                <button type="button" className="text" onClick={() => setAsking(verdict)}>
+                  {t('mobile.duty.why')}
+                </button>
+              )}
+            </div>
+            <p>{say(verdict.sentence)}</p>
+          </li>
+        ))}
+      </ul>
+      {asking !== undefined && asking.ruleId !== null && (
+        <Why ruleId={asking.ruleId} sentence={asking.sentence} onClose={() => setAsking(undefined)} />
+      )}
+    </>
+  )
+}
+
+function Agenda({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  return (
+    <section aria-labelledby="agenda">
+      <h2 id="agenda">{t('mobile.meeting.agenda')}</h2>
+      {gathering.agenda.length === 0 ? (
+        <p className="nothing">{t('mobile.meeting.noAgenda')}</p>
+      ) : (
+        <ol className="agenda points card">
+          {gathering.agenda.map((item) => (
+            <li key={item.id}>
+              <b>{item.title}</b>
+              {item.note !== '' && <p className="prose">{item.note}</p>}
+            </li>
+          ))}
+        </ol>
+      )}
+    </section>
+  )
+}
+
+/** For members: numbers, not other people's reasons. */
+function Heads({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  if (gathering.verdicts.length === 0) return null
+  return <p className="quiet">{t('mobile.meetings.counted', { present: gathering.present, expected: gathering.expected })}</p>
+}
+
+function Roster({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  if (gathering.roster.length === 0) return null
+  const states = ['PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT', 'EXCUSED_LONG_TERM', 'EXPECTED'] as const
+  const called = gathering.roster.some(({ state }) => isPresent(state))
+  return (
+    <section aria-labelledby="roster">
+      <h2 id="roster">{t('mobile.meeting.roster')}</h2>
+      <dl className="facts card">
+        {states.map((state) => {
+          const people = gathering.roster.filter((row) => row.state === state)
+          if (people.length === 0) return null
+          return (
+            <div key={state}>
+              <dt>
+                {t(state === 'EXPECTED' && called ? 'shared.roll.notCalled' : attendanceStates.words[state])} {people.length}
+              </dt>
+              <dd>
+                <Names names={people.map((row) => rosterName(row, t))} />
+              </dd>
+            </div>
+          )
+        })}
+      </dl>
+    </section>
+  )
+}
+
+/** A name with what has to be said beside it: why on leave, or that the person is a guest. */
+function rosterName({ name, leaveReason, capacity }: Gathering['roster'][number], t: ReturnType<typeof useT>): string {
+  if (leaveReason !== null) return `${name}（${t(leaveReasons.words[leaveReason])}）`
+  return capacity === 'OBSERVER' || capacity === 'LEADER' ? `${name}（${t(capacities.words[capacity])}）` : name
+}
+
+function Resolutions({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useSay()
+  if (gathering.resolutions.length === 0) return null
+  return (
+    <section aria-labelledby="resolutions">
+      <h2 id="resolutions">{t('mobile.meeting.resolutions')}</h2>
+      {gathering.resolutions.map((resolution) => (
+        <div key={`${resolution.itemId} ${resolution.title}`} className="card">
+          <b>{resolution.title}</b>
+          <p>
+            {t('shared.vote.votes', { agree: resolution.agree, against: resolution.against, abstain: resolution.abstain })} ·{' '}
+            <span className={resolution.passed ? 'ok' : 'late'}>
+              {t(resolution.passed ? 'shared.vote.passed' : 'shared.vote.notPassed')}
+            </span>
+          </p>
+          <p className="quiet">{say(resolution.sentence)}</p>
+        </div>
+      ))}
+    </section>
+  )
+}
+
+function Minutes({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const nameOf = new Map(gathering.roster.map(({ memberId, name }) => [memberId, name]))
+  if (gathering.minutes === '' && gathering.speeches.length === 0) return null
+  return (
+    <section aria-labelledby="minutes">
+      <h2 id="minutes">{t('mobile.meeting.minutes')}</h2>
+      <div className="card">
+        {gathering.minutes !== '' && <p className="prose">{gathering.minutes}</p>}
+        {gathering.speeches.length > 0 && (
+          <dl className="facts">
+            {gathering.speeches.map((speech) => (
+              <div key={`${speech.memberId} ${speech.gist}`}>
+                <dt>{nameOf.get(speech.memberId)}</dt>
+                <dd>
+                  {speech.proposal && <>{t('mobile.record.proposed')} </>}
+                  {speech.gist}
+                </dd>
+              </div>
+            ))}
+          </dl>
+        )}
+        {gathering.digest !== null && (
+          <p className="quiet">
+            {t('mobile.meeting.digest')} <code>{gathering.digest.slice(0, 16)}</code>
+          </p>
+        )}
+      </div>
+    </section>
+  )
+}
+
+function Amendments({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const language = useLanguage()
+  const say = useSay()
+  if (gathering.amendments.length === 0) return null
+  return (
+    <section aria-labelledby="amendments">
+      <h2 id="amendments">{t('mobile.meeting.amendments')}</h2>
+      {gathering.amendments.map((amendment) => (
+        <div key={amendment.id} className="card">
+          <p className="quiet">
+            {showMoment(amendment.at, language)} · {amendment.byName} · {say(amendment.words.what)}
+          </p>
+          <p>
+            <del>{say(amendment.words.old)}</del> <ins>{say(amendment.words.new)}</ins>
+          </p>
+          <p className="quiet">{t('mobile.meeting.because', { reason: amendment.reason })}</p>
+        </div>
+      ))}
+    </section>
+  )
+}

@@ -1,0 +1,171 @@
+/** Patrol mode: the agenda is read aloud first, then what is to be read; then one says something, in words or by voice. */
+import { useCallback, useMemo, useState } from 'react'
+import { useQueryClient } from '@tanstack/react-query'
+import { putContribution } from '#contract/party-life/attendance'
+import { getGathering } from '#contract/party-life/meetings'
+import type { Problem } from '../../../../shared/client.ts'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Field } from '../../../ui/Field.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { ReadAloud } from '../../../ui/ReadAloud.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+import { useRefused } from '../../../portal/sync/useRefused.ts'
+import { Contributions } from './Contributions.tsx'
+import { useDraft } from './draft.ts'
+import { type Gathering, type GatheringPath, pathOf } from './gathering.ts'
+import { useNotes } from './notes.ts'
+import { useVoice } from './useVoice.ts'
+import { WithGathering } from './WithGathering.tsx'
+
+export function Patrol(path: GatheringPath) {
+  const t = useT()
+  return (
+    <WithGathering {...path} title={t('mobile.way.page')}>
+      {(gathering) => (
+        <Page title={t('mobile.way.page')} back={pathOf(gathering)}>
+          <Whole gathering={gathering} />
+        </Page>
+      )}
+    </WithGathering>
+  )
+}
+
+function Whole({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const language = useLanguage()
+  const { me } = useSession()
+  const items = gathering.agenda.map(({ title }, n) => `${n + 1}. ${title}`)
+  const notes = gathering.agenda.map(({ note }) => note).filter((note) => note !== '')
+  const agenda = [gathering.title, showMoment(gathering.plannedStart, language), gathering.place, t('mobile.meeting.agenda'), ...items]
+  const mine = { ...gathering, contributions: gathering.contributions.filter(({ memberId }) => memberId === me.member?.memberId) }
+  return (
+    <>
+      <section className="card" aria-labelledby="agenda">
+        <h2 id="agenda">{t('mobile.meeting.agenda')}</h2>
+        <ReadAloud text={agenda.filter((part) => part !== '').join('，')} />
+        {gathering.agenda.length === 0 ? (
+          <p className="quiet">{t('mobile.meeting.noAgenda')}</p>
+        ) : (
+          <ol className="agenda points">
+            {gathering.agenda.map((item) => (
+              <li key={item.id}>
+                <b>{item.title}</b>
+              </li>
+            ))}
+          </ol>
+        )}
+      </section>
+      {notes.length > 0 && (
+        <section className="card" aria-labelledby="reading">
+          <h2 id="reading">{t('mobile.way.reading')}</h2>
+          <ReadAloud text={notes.join('。')} />
+          {notes.map((note) => (
+            <p key={note} className="prose">
+              {note}
+            </p>
+          ))}
+        </section>
+      )}
+      <Say gathering={gathering} owner={me.accountId} />
+      <Contributions gathering={mine} />
+    </>
+  )
+}
+
+interface Words {
+  text: string
+}
+const nothing: Words = { text: '' }
+
+function Say({ gathering, owner }: { gathering: Gathering; owner: string }) {
+  const t = useT()
+  const queries = useQueryClient()
+  const { organisationId, id: gatheringId } = gathering
+  const path = useMemo(() => ({ organisationId, gatheringId }), [organisationId, gatheringId])
+  const notes = useNotes(
+    path,
+    owner,
+    useCallback(() => void queries.invalidateQueries({ queryKey: [getGathering.id] }), [queries]),
+  )
+  const voice = useVoice()
+  const came = useRefused(putContribution, { gatheringId })
+  const draft = useDraft(`way.${gatheringId}`, owner, nothing, came && { text: came.body.text ?? '' })
+  const [busy, setBusy] = useState(false)
+  const [refused, setRefused] = useState<Problem | null>(null)
+  const recording = voice.state === 'recording'
+
+  async function send() {
+    setBusy(true)
+    setRefused(null)
+    try {
+      await notes.say(draft.value.text.trim(), voice.voice?.blob ?? null, came?.params.contributionId)
+      draft.clear()
+      voice.drop()
+    } catch (error) {
+      setRefused(error as Problem)
+    } finally {
+      setBusy(false)
+    }
+  }
+
+  return (
+    <section className="card recording" aria-labelledby="say">
+      <h2 id="say">{t('mobile.way.say')}</h2>
+      {voice.possible && (
+        <button
+          type="button"
+          className="button outline wide"
+          aria-pressed={recording}
+          onClick={() => (recording ? voice.stop() : void voice.start())}
+        >
+          <Icon name="listen" />
+          {t(recording ? 'mobile.way.stop' : voice.voice === null ? 'mobile.way.record' : 'mobile.way.recordAgain')}
+        </button>
+      )}
+      {voice.state === 'refused' && <p className="note bad">{t('mobile.way.refused')}</p>}
+      {voice.voice !== null && (
+        <div className="said">
+          {/* oxlint-disable-next-line jsx-a11y/media-has-caption -- one's own voice note, not yet sent */}
+          <audio controls src={voice.voice.address} aria-label={t('mobile.way.own')} />
+          <button type="button" className="text quiet" onClick={() => voice.drop()}>
+            {t('mobile.way.drop')}
+          </button>
+        </div>
+      )}
+      <Field label={t('mobile.way.text')}>
+        {(attributes) => (
+          <textarea
+            {...attributes}
+            rows={3}
+            maxLength={2000}
+            value={draft.value.text}
+            onChange={(event) => draft.change({ text: event.target.value })}
+          />
+        )}
+      </Field>
+      <Wrong problem={refused ?? came?.problem ?? (notes.problem?.code === 'OFFLINE' ? null : notes.problem)} />
+      <button
+        type="button"
+        className="button wide"
+        disabled={busy || recording || (voice.voice === null && draft.value.text.trim() === '')}
+        onClick={() => void send()}
+      >
+        {t('mobile.way.send')}
+      </button>
+      {notes.waiting.length > 0 && (
+        <p className="wait" role="status">
+          {t('mobile.way.waiting', { count: notes.waiting.length })}
+          {notes.problem !== null && notes.problem.code !== 'OFFLINE' && (
+            <button type="button" className="text quiet" onClick={() => void notes.drop(notes.waiting[0]?.id ?? '')}>
+              {t('mobile.way.drop')}
+            </button>
+          )}
+        </p>
+      )}
+      <p className="note">{t('mobile.way.hint')}</p>
+    </section>
+  )
+}

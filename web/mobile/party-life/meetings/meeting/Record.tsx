@@ -1,0 +1,172 @@
+/**
+ * The record: when, who hosted, item by item what was said and decided. What was planned stands there already; what is written is kept
+ * on this phone at every key, and on the platform when saving is answered.
+ */
+import type { FormEvent } from 'react'
+import { useLocation } from 'wouter'
+import { listNotifications } from '#contract/portal/notifications'
+import { putRecord } from '#contract/party-life/record'
+import { dayOf, timeOf } from '../../../../shared/dates.ts'
+import { newId } from '../../../../shared/device.ts'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useSay, useT } from '../../../../shared/i18n.ts'
+import { recordIn } from '../../../../shared/offline/defaults.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
+import { comparable, newItem, type Recorded, useOnRecord, useRecording, writtenOn } from '../../../../shared/party-life/meetings/record.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { whatWaits } from '../../../../shared/tasks.ts'
+import { Fields } from '../../../ui/Fields.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
+import { Contributions } from './Contributions.tsx'
+import { useDraft } from './draft.ts'
+import { type GatheringPath, pathOf } from './gathering.ts'
+import { RecordItem, Speeches } from './RecordItem.tsx'
+import { WithGathering } from './WithGathering.tsx'
+
+export function Record(path: GatheringPath) {
+  const t = useT()
+  return (
+    <WithGathering {...path} title={t('mobile.record.title')}>
+      {(gathering) => <RecordForm gathering={gathering} />}
+    </WithGathering>
+  )
+}
+
+/** When it was to end, once that is over. Another end is asked for. */
+const endOf = ({ plannedEnd }: Gathering, now: string) =>
+  plannedEnd !== null && Date.parse(plannedEnd) <= Date.parse(now) ? plannedEnd : null
+
+function RecordForm({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useSay()
+  const { me } = useSession()
+  const [, navigate] = useLocation()
+  const { organisationId, id: gatheringId } = gathering
+  const refused = useRefused(putRecord, { gatheringId })
+  const putting = useAction(putRecord)
+  const problem = putting.problem ?? refused?.problem ?? null
+  const given = useOperation(listNotifications, whatWaits).data?.items.find(
+    ({ kind, href }) => kind === 'meetings.toCorrect' && href.includes(gatheringId),
+  )
+  const onRecord = useOnRecord(gathering, endOf)
+  const draft = useDraft(`record.${gatheringId}`, me.accountId, onRecord, refused && recordAgain(refused, gathering))
+  const recording = useRecording(gathering, draft, problem)
+  const { record, change, asks, items, votes, wrong, isOvertaken } = recording
+  const open = gathering.may.includes('record')
+  const back = pathOf(gathering)
+
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    const saved = () => {
+      draft.clear()
+      navigate(back, { replace: true })
+    }
+    // Papers are added at a desk: those that are there now stay.
+    const body = { ...recording.body(), fileIds: gathering.files.map(({ fileId }) => fileId) }
+    putting.run({ params: { organisationId, gatheringId }, body }).then(saved, () => {})
+  }
+
+  return (
+    <Page
+      title={t('mobile.record.title')}
+      back={back}
+      aside={
+        draft.changed && (
+          <span className="saved" role="status">
+            {t('mobile.record.kept')}
+          </span>
+        )
+      }
+      foot={
+        <>
+          <Wrong problem={problem} except={['body']} />
+          <p className="note">{t('mobile.record.signNote')}</p>
+          <div className="acts">
+            <button type="submit" form="record" className="button" disabled={putting.busy || !open || isOvertaken}>
+              {t('mobile.record.save')}
+            </button>
+          </div>
+        </>
+      }
+    >
+      <form id="record" onSubmit={submit} noValidate>
+        {!open && <p className="note">{t('mobile.record.closed')}</p>}
+        {given !== undefined && (
+          <section className="card late-edge">
+            <p>{say(given.body)}</p>
+          </section>
+        )}
+        {isOvertaken && (
+          <section className="card late-edge" role="alert">
+            <p>{t('mobile.record.overtaken', { name: gathering.recorderName })}</p>
+            <div className="card-acts">
+              <button type="button" className="button small" onClick={recording.keepMine}>
+                {t('mobile.record.keepMine')}
+              </button>
+              <button type="button" className="button small outline" onClick={draft.clear}>
+                {t('mobile.record.takeTheirs')}
+              </button>
+            </div>
+          </section>
+        )}
+        <section className="card">
+          <Fields value={record} change={change} wrong={wrong} asks={asks} />
+        </section>
+
+        <Contributions gathering={gathering} />
+        <h2>{t('mobile.meeting.agenda')}</h2>
+        {record.agenda.map((item, n) => (
+          <RecordItem key={item.id} item={item} n={n} recording={recording} />
+        ))}
+        <button type="button" className="text more" onClick={() => items.add(newItem())}>
+          <Icon name="plus" />
+          {t('mobile.record.addItem')}
+        </button>
+        {record.speeches.some(({ itemId }) => itemId === null) && (
+          <>
+            <h2>{t('mobile.record.speeches')}</h2>
+            <section className="card">
+              <Speeches of={null} recording={recording} onVote={(title) => votes.begin(record.agenda[0]?.id ?? '', title)} />
+            </section>
+          </>
+        )}
+        <section className="card">
+          <Fields
+            value={record}
+            change={change}
+            wrong={wrong}
+            asks={{
+              minutes: {
+                type: 'text',
+                label: t('mobile.meeting.minutes'),
+                hint: t('mobile.record.minutesHint'),
+                longest: 50_000,
+                lines: 4,
+                dictated: true,
+              },
+            }}
+          />
+        </section>
+      </form>
+    </Page>
+  )
+}
+
+/** The record as it was sent and refused, to be put right. */
+function recordAgain({ body, base }: Refused<typeof putRecord>, gathering: Gathering): Recorded {
+  const { actualStart, actualEnd, agenda, speeches, resolutions, ...rest } = recordIn(body)
+  return {
+    ...rest,
+    day: dayOf(new Date(actualStart)),
+    from: timeOf(actualStart),
+    until: timeOf(actualEnd),
+    agenda,
+    votes: resolutions.map((vote) => ({ ...vote, key: newId() })),
+    speeches: speeches.map((speech) => ({ ...speech, key: newId() })),
+    files: gathering.files,
+    upon: base === undefined ? writtenOn(gathering) : comparable(base as Recorded['upon']),
+  }
+}

@@ -1,0 +1,112 @@
+/** One item of the agenda in the record: what was said, by whom, what was proposed, and what was decided. */
+import { cut } from '#contract/characters'
+import { useT } from '../../../../shared/i18n.ts'
+import { among } from '../../../../shared/questions.ts'
+import { type Item, newSpeech, type Recording } from '../../../../shared/party-life/meetings/record.ts'
+import { Fields } from '../../../ui/Fields.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { VoteFields } from './VoteFields.tsx'
+
+export function RecordItem({ item, n, recording }: { item: Item; n: number; recording: Recording }) {
+  const t = useT()
+  const { gathering, record, items, votes, speeches, wrong } = recording
+  return (
+    <fieldset className="card">
+      <legend className="unseen">{t('mobile.record.item', { n: n + 1 })}</legend>
+      <Fields
+        value={item}
+        change={(part) => items.set(item, part)}
+        wrong={(name) => wrong(`agenda.${n}.${name}`)}
+        asks={{
+          title: { type: 'text', label: t('mobile.record.item', { n: n + 1 }), longest: 120 },
+          note: { type: 'text', label: t('mobile.record.said'), longest: 4000, lines: 2, dictated: true },
+        }}
+      />
+      <Speeches of={item.id} recording={recording} onVote={(title) => votes.begin(item.id, title)} />
+      {record.votes.map((vote, v) =>
+        vote.itemId === item.id ? (
+          <VoteFields
+            key={vote.key}
+            gathering={gathering}
+            vote={vote}
+            wrong={wrong(`resolutions.${v}`)}
+            onChange={(part) => votes.set(vote, part)}
+            onRemove={() => votes.remove(vote)}
+          />
+        ) : null,
+      )}
+      <div className="card-acts">
+        <button
+          type="button"
+          className="text"
+          onClick={() => speeches.add(newSpeech(item.id))}
+          aria-label={t('mobile.record.addSpeechTo', { n: n + 1 })}
+        >
+          <Icon name="plus" />
+          {t('mobile.record.addSpeech')}
+        </button>
+        <button
+          type="button"
+          className="text"
+          aria-label={t('mobile.record.addVoteTo', { n: n + 1 })}
+          onClick={() => votes.begin(item.id, item.title)}
+        >
+          <Icon name="plus" />
+          {t('mobile.record.addVote')}
+        </button>
+        {record.agenda.length > 1 && (
+          <button type="button" className="text quiet" onClick={() => items.remove(item)}>
+            {t('mobile.record.removeItem')}
+          </button>
+        )}
+      </div>
+    </fieldset>
+  )
+}
+
+interface SpeechesProps {
+  /** The item they belong to; null for those that belong to none. */
+  of: string | null
+  recording: Recording
+  /** Puts a proposal to the vote. */
+  onVote: (title: string) => void
+}
+
+export function Speeches({ of, recording: { gathering, record, speeches, wrong }, onVote }: SpeechesProps) {
+  const t = useT()
+  return record.speeches.map((speech, n) =>
+    speech.itemId === of ? (
+      <fieldset key={speech.key} className="follows">
+        <legend className="unseen">{t('mobile.record.speaker')}</legend>
+        <Fields
+          value={speech}
+          change={(part) => speeches.set(speech, part)}
+          wrong={(name) => wrong(`speeches.${n}.${name}`)}
+          asks={{
+            memberId: {
+              type: 'one of',
+              label: t('mobile.record.speaker'),
+              none: t('shared.record.choose'),
+              ...among(gathering.roster.map(({ memberId, name }) => [memberId, name])),
+            },
+            gist: { type: 'text', label: t('mobile.record.gist'), longest: 2000, lines: 2, dictated: true },
+          }}
+        />
+        <label className="tick">
+          <input type="checkbox" checked={speech.proposal} onChange={(event) => speeches.set(speech, { proposal: event.target.checked })} />
+          <span>{t('mobile.record.proposal')}</span>
+        </label>
+        <div className="card-acts">
+          {speech.proposal && speech.gist.trim() !== '' && (
+            <button type="button" className="text" onClick={() => onVote(cut(speech.gist.trim(), 200))}>
+              {t('mobile.record.voteOnIt')}
+            </button>
+          )}
+          <button type="button" className="text quiet" onClick={() => speeches.remove(speech)}>
+            {t('mobile.record.remove')}
+          </button>
+        </div>
+      </fieldset>
+    ) : null,
+  )
+}

@@ -1,0 +1,220 @@
+/** Roll-call: one screen of names with big targets; a tap goes 到 → 线上 → 请假 → 缺席 → 未点. The heading carries the arithmetic, saving is continuous. */
+import { type ReactNode, Suspense, useState } from 'react'
+import { Link } from 'wouter'
+import { putAttendance } from '#contract/party-life/attendance'
+import { attendanceStates, capacities, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
+import { showTime } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { readTold } from '../../../../shared/offline/offline.ts'
+import { isOnTheWay, nextMark, restOf } from '../../../../shared/party-life/meetings/rollCall.ts'
+import { useRollParts } from '../../../../shared/party-life/meetings/rollParts.tsx'
+import { Proposed } from '../../../../shared/core/rooms/late.ts'
+import { useVerdict } from '../../../../shared/party-life/meetings/verdicts.ts'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+import { useRefused } from '../../../portal/sync/useRefused.ts'
+import { type Attendance, type Gathering, type GatheringPath, isPresent, pathOf } from './gathering.ts'
+import { type Roll, useRoll } from './useRoll.ts'
+import { WithGathering } from './WithGathering.tsx'
+
+type State = Attendance['state']
+const shapes: Record<State, string> = {
+  EXPECTED: '·',
+  PRESENT_ONSITE: '●',
+  PRESENT_ONLINE: '◉',
+  LEAVE: '○',
+  ABSENT: '×',
+  EXCUSED_LONG_TERM: '–',
+}
+
+export function RollCall(path: GatheringPath) {
+  const t = useT()
+  return (
+    <WithGathering {...path} title={t('mobile.roll.title')}>
+      {(gathering) => <Names gathering={gathering} />}
+    </WithGathering>
+  )
+}
+
+function Names({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const say = useSay()
+  const roll = useRoll(gathering)
+  const [undo, setUndo] = useState<readonly Attendance[]>()
+  const rows = gathering.roster.map((row) => ({ ...row, ...roll.waiting.get(row.memberId) }))
+  const { shown, finder } = useRollParts(rows)
+  const refused = useRefused(putAttendance, { gatheringId: gathering.id })
+  const uncalled = restOf(gathering, rows)
+  const open = gathering.may.includes('callRoll')
+  const mark = (row: Attendance, state: State, leaveReason: Attendance['leaveReason'] = null) => {
+    setUndo(undefined)
+    roll.mark([{ memberId: row.memberId, state, leaveReason: state === 'LEAVE' ? (leaveReason ?? row.leaveReason ?? 'OTHER') : null }])
+  }
+  return (
+    <Page
+      title={t('mobile.roll.title')}
+      back={pathOf(gathering)}
+      foot={
+        <div className="acts">
+          {undo === undefined ? (
+            uncalled.length > 0 &&
+            open && (
+              <button
+                type="button"
+                className="button outline"
+                onClick={() => {
+                  setUndo(uncalled)
+                  roll.mark(uncalled.map(({ memberId }) => ({ memberId, state: 'PRESENT_ONSITE', leaveReason: null })))
+                }}
+              >
+                {t('mobile.roll.rest', { count: uncalled.length })}
+              </button>
+            )
+          ) : (
+            <button
+              type="button"
+              className="button outline"
+              onClick={() => {
+                roll.mark(undo.map(({ memberId }) => ({ memberId, state: 'EXPECTED', leaveReason: null })))
+                setUndo(undefined)
+              }}
+            >
+              {t('mobile.roll.undo', { count: undo.length })}
+            </button>
+          )}
+          <Link href={`${pathOf(gathering)}/record`} className="button">
+            {t('mobile.roll.next')}
+          </Link>
+        </div>
+      }
+    >
+      <Arithmetic gathering={gathering} present={rows.filter((row) => row.expected && isPresent(row.state)).length}>
+        <Saved roll={roll} />
+      </Arithmetic>
+      {refused === undefined ? (
+        roll.problem?.code !== 'OFFLINE' && <Wrong problem={roll.problem} />
+      ) : (
+        <section className="card late-edge" role="alert">
+          <p>{refused.problem.message}</p>
+          <p>
+            {t('mobile.roll.refused', {
+              names: refused.body.rows
+                .map(
+                  ({ memberId, state }) =>
+                    `${rows.find((row) => row.memberId === memberId)?.name ?? ''} ${t(attendanceStates.words[state])}`,
+                )
+                .join(t('shared.confirmers.and')),
+            })}
+          </p>
+          <div className="card-acts">
+            <button
+              type="button"
+              className="button small"
+              disabled={!open}
+              onClick={() =>
+                roll.mark(refused.body.rows.map(({ memberId, state, leaveReason = null }) => ({ memberId, state, leaveReason })))
+              }
+            >
+              {t('mobile.roll.again')}
+            </button>
+            <button type="button" className="text quiet" onClick={() => void readTold(refused.id)}>
+              {t('mobile.sync.giveUp')}
+            </button>
+          </div>
+        </section>
+      )}
+      {!open && <p className="note">{t('mobile.roll.closed')}</p>}
+      <Suspense>
+        {open && gathering.mode !== 'ONSITE' && (
+          <Proposed
+            gathering={gathering}
+            rows={rows}
+            markOnline={(those) => roll.mark(those.map(({ memberId }) => ({ memberId, state: 'PRESENT_ONLINE', leaveReason: null })))}
+          />
+        )}
+      </Suspense>
+      {finder}
+      <ul className="names">
+        {shown.map((row) => (
+          <li key={row.memberId} className={`name name-${row.state.toLowerCase()}`}>
+            <button type="button" disabled={!open} onClick={() => mark(row, nextMark[row.state])}>
+              <b>
+                {row.name}
+                {row.apart && <small> {say(row.apart)}</small>}
+              </b>
+              <span>
+                <i aria-hidden="true">{shapes[row.state]} </i>
+                {t(row.state === 'EXPECTED' ? 'shared.roll.notCalled' : attendanceStates.words[row.state])}
+                {row.state !== 'EXPECTED' && !roll.waiting.has(row.memberId) && row.confirmedBy === 'SELF' && (
+                  <> · {t(row.state === 'LEAVE' ? 'mobile.roll.selfLeave' : 'mobile.roll.self')}</>
+                )}
+                {isOnTheWay(gathering, row) && <> · {t('shared.roll.onTheWay')}</>}
+              </span>
+              {!row.hasVote && <small>{t(row.capacity === 'MEMBER' ? 'mobile.roll.noVote' : capacities.words[row.capacity])}</small>}
+            </button>
+            {row.state === 'LEAVE' && (
+              <select
+                aria-label={t('mobile.roll.reasonOf', { name: row.name })}
+                disabled={!open}
+                value={row.leaveReason ?? 'OTHER'}
+                onChange={(event) => mark(row, 'LEAVE', event.target.value as Attendance['leaveReason'])}
+              >
+                {leaveReasons.map((reason) => (
+                  <option key={reason} value={reason}>
+                    {t(leaveReasons.words[reason])}
+                  </option>
+                ))}
+              </select>
+            )}
+          </li>
+        ))}
+      </ul>
+      <p className="note">{t('mobile.roll.hint')}</p>
+    </Page>
+  )
+}
+
+/** 应到 9 · 实到 8, and whether it is valid, by how many and by which article: the platform's own verdicts. */
+function Arithmetic({ gathering, present, children }: { gathering: Gathering; present: number; children: ReactNode }) {
+  const t = useT()
+  const say = useSay()
+  const look = useVerdict()
+  const stale = present !== gathering.present
+  return (
+    <section className="arithmetic" aria-live="polite">
+      <p className="arithmetic-heads">
+        {t('mobile.roll.expected')} <b>{gathering.expected}</b> <span aria-hidden="true">·</span> {t('mobile.roll.present')}{' '}
+        <b>{present}</b> {children}
+      </p>
+      <ul className={stale ? 'stale' : undefined}>
+        {gathering.verdicts.map((verdict) => (
+          <li key={verdict.segmentId} className={look(verdict).tone}>
+            <i aria-hidden="true">{look(verdict).sign} </i>
+            {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: look(verdict).word })}
+            <small>{say(verdict.sentence)}</small>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+/** Saved ✓ only after the platform's answer; otherwise how many still wait, and why. */
+function Saved({ roll }: { roll: Roll }) {
+  const t = useT()
+  const language = useLanguage()
+  const count = roll.waiting.size
+  const offline = roll.problem?.code === 'OFFLINE'
+  return (
+    <span className={`saved${offline ? ' wait' : ''}`} role="status">
+      {count > 0
+        ? t(offline ? 'mobile.roll.offline' : 'mobile.roll.saving', { count })
+        : roll.savedAt !== undefined && (
+            <span className="ok">
+              <i aria-hidden="true">✓ </i>
+              {t('mobile.roll.saved', { time: showTime(roll.savedAt, language) })}
+            </span>
+          )}
+    </span>
+  )
+}

@@ -1,0 +1,44 @@
+import { capacities } from '#contract/party-life/meetings'
+import { useT } from '../../../../shared/i18n.ts'
+import { type Planned, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
+import { Fields } from '../../../ui/Fields.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+
+interface GuestsProps {
+  organisationId: string
+  guests: Planned['guests']
+  onGuests: (guests: Planned['guests']) => void
+}
+
+/** Whom else to invite. */
+export function GuestFields({ organisationId, guests, onGuests }: GuestsProps) {
+  const t = useT()
+  const { remove, addObserver, ...fields } = useGuests(organisationId, guests, onGuests)
+  return (
+    <details className="card" open={guests.length > 0}>
+      <summary>{t('shared.guests.title')}</summary>
+      {guests.length > 0 && (
+        <ul>
+          {guests.map((guest) => (
+            <li key={guest.id}>
+              {guest.name} · {t(capacities.words[guest.capacity])}
+              <button
+                type="button"
+                className="plain"
+                aria-label={t('shared.guests.remove', { name: guest.name })}
+                onClick={() => remove(guest)}
+              >
+                <Icon name="close" />
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+      <Fields {...fields} />
+      <button type="button" className="text more" disabled={addObserver === undefined} onClick={addObserver}>
+        <Icon name="plus" />
+        {t('shared.guests.add')}
+      </button>
+    </details>
+  )
+}

@@ -1,0 +1,271 @@
+/** Planning a gathering: what kinds, when, where, what about. What the branch did last time is already filled in. */
+import { type FormEvent, useEffect, useState } from 'react'
+import { Link, useLocation, useSearch } from 'wouter'
+import { listGatherings, notifyGathering, putGathering, segmentKinds, startGathering } from '#contract/party-life/meetings'
+import { listMembers } from '#contract/directory/members'
+import { type Fields as Seen, same } from '#contract/portal/merge'
+import { getOrganisation } from '#contract/directory/organisations'
+import { isCommittee } from '#contract/roles'
+import { call, type Problem } from '../../../../shared/client.ts'
+import { momentAt } from '../../../../shared/dates.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { planIn } from '../../../../shared/offline/defaults.ts'
+import { useSync } from '../../../../shared/offline/useSync.ts'
+import { type Kind, newPlan, type Planned, planOf, segmentsOf, usePlanning } from '../../../../shared/party-life/meetings/plan.ts'
+import { among, pathsOf } from '../../../../shared/questions.ts'
+import { useOperation, useWork } from '../../../../shared/query.ts'
+import { newItem } from '../../../../shared/party-life/meetings/record.ts'
+import { useSameMonth } from '../../../../shared/party-life/meetings/sameMonth.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Empty, Loading } from '../../../../shared/states.tsx'
+import { useDraft } from '../meeting/draft.ts'
+import { type Gathering, type GatheringPath, may, pathOf } from '../meeting/gathering.ts'
+import { WithGathering } from '../meeting/WithGathering.tsx'
+import { Chips } from '../../../ui/Chips.tsx'
+import { addDays, today } from '../../../ui/days.ts'
+import { Fields } from '../../../ui/Fields.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
+import { GuestFields } from './Guests.tsx'
+
+/** How far back the last gathering of the branch is looked for. */
+const backDays = 120
+
+const kindsIn = (texts: readonly string[]): Kind[] => segmentKinds.filter((kind) => texts.includes(kind))
+
+/** A new gathering of the branch one acts for; `?again=` names one that was refused, to be put right. */
+export function Plan() {
+  const t = useT()
+  const { post } = useSession()
+  const { open } = useSync()
+  const search = new URLSearchParams(useSearch())
+  const refused = useRefused(putGathering, { gatheringId: search.get('again') ?? '' })
+  const organisationId = post?.organisationId ?? ''
+  const writes = may(post, 'write:gathering', organisationId)
+  const query = { reach: 'own' as const, from: addDays(today(), -backDays), until: addDays(today(), backDays), limit: 20 }
+  const last = useOperation(listGatherings, { params: { organisationId }, query }, { enabled: writes })
+  if (!writes || !open || last.isPending) {
+    return (
+      <Page title={t('mobile.plan.title')} back="/meetings">
+        {writes ? <Loading /> : <Empty text={t('mobile.plan.notYours')} />}
+      </Page>
+    )
+  }
+  const asked = kindsIn(search.getAll('kind'))
+  const kinds = asked.length === 0 && post?.organisationKind === 'GROUP' ? ['GROUP_MEETING' as const] : asked
+  const day = /^\d{4}-\d{2}-\d{2}$/.exec(search.get('day') ?? '')?.[0] ?? today()
+  const like = last.data?.items[0]
+  return (
+    <PlanForm
+      organisationId={organisationId}
+      // One for each way into this form.
+      draft={`plan.${refused?.id ?? kinds.join('.')}`}
+      given={refused === undefined ? newPlan(day, kinds, like) : planOf({ ...planIn(refused.body), id: refused.params.gatheringId })}
+      placeBefore={like?.place}
+      refused={refused?.problem}
+    />
+  )
+}
+
+/** The plan of a gathering that is not yet held; each `?kind=` adds a kind to it. */
+export function EditPlan(path: GatheringPath) {
+  const t = useT()
+  const more = kindsIn(new URLSearchParams(useSearch()).getAll('kind'))
+  const refused = useRefused(putGathering, { gatheringId: path.gatheringId })
+  return (
+    <WithGathering {...path} title={t('mobile.plan.edit')}>
+      {(gathering) => {
+        const given = planOf({ ...gathering, ...(refused && changedIn(refused)) })
+        const added = segmentsOf(more.filter((kind) => !given.segments.some((segment) => segment.kind === kind)))
+        return (
+          <PlanForm
+            organisationId={gathering.organisationId}
+            draft={null}
+            before={gathering}
+            given={{ ...given, segments: [...given.segments, ...added] }}
+            refused={refused?.problem}
+          />
+        )
+      }}
+    </WithGathering>
+  )
+}
+
+/** What somebody changed themselves in a plan that came back. The rest stands as others have left it since. */
+const changedIn = ({ body, base }: Refused<typeof putGathering>): Partial<ReturnType<typeof planIn>> =>
+  Object.fromEntries(Object.entries(planIn(body)).filter(([field, value]) => !same(value, (base as Seen | undefined)?.[field])))
+
+interface FormProps {
+  organisationId: string
+  /** The name under which what is typed is kept; null: it is not. */
+  draft: string | null
+  /** The gathering whose plan is changed; undefined when it is new. */
+  before?: Gathering
+  /** What stands in the form when it opens. */
+  given: Planned
+  /** Where the branch met last. */
+  placeBefore?: string | undefined
+  /** Why it came back. */
+  refused: Problem | undefined
+}
+
+function PlanForm({ organisationId, draft: name, before, given, placeBefore, refused }: FormProps) {
+  const t = useT()
+  const { post, me } = useSession()
+  const [, navigate] = useLocation()
+  const [first] = useState(given)
+  // What others change while it is open is merged with it, not overwritten.
+  const [version] = useState(before?.version)
+  const draft = useDraft(name, me.accountId, first)
+  // What was planned for a day that has passed is let go.
+  useEffect(() => {
+    if (draft.changed && draft.value.day < today()) draft.clear()
+    // oxlint-disable-next-line react/exhaustive-deps -- once, when it opens
+  }, [])
+  const isGroup = post?.organisationKind === 'GROUP'
+  const aboveBranches = before?.aboveBranches ?? (post !== null && isCommittee({ kind: post.organisationKind }))
+  const saving = useWork(save)
+  const problem = saving.problem ?? refused ?? null
+  const planning = usePlanning({ organisationId, aboveBranches, isGroup }, draft, problem)
+  const { plan, kinds, agenda, asks, wrong } = planning
+  const there = useSameMonth(organisationId, plan.day, kinds)
+  const people = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }, { enabled: !isGroup && !aboveBranches })
+  const committee = useOperation(getOrganisation, { params: { organisationId }, query: {} }, { enabled: aboveBranches })
+  const hosts = people.data?.items ?? committee.data?.term?.seats.map(({ memberId, name: host }) => ({ id: memberId, name: host })) ?? []
+  // Held already, on paper: nobody is invited, and what is left is the roll and the record.
+  const held = before === undefined && plan.day !== '' && plan.day < today()
+
+  async function save(next: 'tell' | 'begin' | undefined): Promise<void> {
+    const params = { organisationId, gatheringId: plan.id }
+    await call(putGathering, { params, body: { ...planning.body(), version } })
+    if (next === 'tell') await call(notifyGathering, { params })
+    if (next === 'begin') await call(startGathering, { params, body: { at: momentAt(plan.day, plan.from) } })
+    draft.clear()
+    navigate(`${pathOf({ organisationId, id: plan.id })}${next === 'begin' ? '/roll' : ''}`, { replace: true })
+  }
+
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    void saving.run(before !== undefined ? undefined : held ? 'begin' : 'tell').catch(() => {})
+  }
+
+  return (
+    <Page
+      title={t(before === undefined ? 'mobile.plan.title' : 'mobile.plan.edit')}
+      back={before === undefined ? '/meetings' : pathOf(before)}
+      foot={
+        <>
+          <Wrong problem={problem} except={['body.segments', ...pathsOf(asks)]} />
+          <div className="acts">
+            {before === undefined && (
+              <button
+                type="button"
+                className="button outline"
+                disabled={saving.busy}
+                onClick={() => void saving.run(undefined).catch(() => {})}
+              >
+                {t('mobile.plan.save')}
+              </button>
+            )}
+            <button type="submit" form="plan" className="button" disabled={saving.busy}>
+              {t(before !== undefined ? 'mobile.plan.saveChange' : held ? 'mobile.plan.saveAndCall' : 'mobile.plan.saveAndTell')}
+            </button>
+          </div>
+        </>
+      }
+    >
+      <form id="plan" onSubmit={submit} noValidate>
+        <Chips
+          label={t('mobile.plan.kinds')}
+          hint={t('mobile.plan.kindsHint')}
+          wrong={wrong('segments')}
+          chosen={kinds}
+          options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
+          onChange={planning.choose}
+        />
+        {planning.hasNone && may(post, 'write:member') && (
+          <p className="note">
+            {t('shared.groups.before')}{' '}
+            <Link href="/groups" className="text">
+              {t('shared.groups.add')}
+            </Link>
+          </p>
+        )}
+        {before === undefined && there.length > 0 && (
+          <ul className="note" aria-live="polite">
+            {there.map((one) => (
+              <li key={one.id}>
+                {one.text}{' '}
+                <Link
+                  href={one.takes ? `${pathOf(one)}/edit?${kinds.map((kind) => `kind=${kind}`).join('&')}` : pathOf(one)}
+                  className="text"
+                >
+                  {t(one.takes ? 'shared.sameMonth.add' : 'mobile.duty.look')}
+                </Link>
+              </li>
+            ))}
+          </ul>
+        )}
+        <section className="card">
+          <Fields
+            value={plan}
+            change={draft.change}
+            wrong={wrong}
+            asks={{
+              ...asks,
+              day: { ...asks.day, hint: held ? t('mobile.plan.held') : undefined },
+              place: { ...asks.place, hint: plan.place !== '' && plan.place === placeBefore ? t('mobile.plan.placeHint') : undefined },
+              hostId: {
+                type: 'one of',
+                label: t('mobile.plan.host'),
+                none: t('mobile.plan.noHost'),
+                ...among(hosts.map((host) => [host.id, host.name])),
+              },
+            }}
+          />
+        </section>
+        <h2>{t('mobile.meeting.agenda')}</h2>
+        {plan.agenda.length > 0 && (
+          <ol className="card agenda-edit">
+            {plan.agenda.map((item, n) => (
+              <li key={item.id}>
+                <input
+                  aria-label={t('mobile.record.item', { n: n + 1 })}
+                  aria-invalid={wrong(`agenda.${n}`) !== undefined}
+                  maxLength={120}
+                  value={item.title}
+                  placeholder={t('mobile.plan.itemPlaceholder')}
+                  onChange={(event) => agenda.set(item, { title: event.target.value })}
+                />
+                <button
+                  type="button"
+                  className="plain"
+                  disabled={n === 0}
+                  aria-label={t('mobile.plan.itemUp', { n: n + 1 })}
+                  onClick={() => agenda.move(item, n - 1)}
+                >
+                  <Icon name="up" />
+                </button>
+                <button
+                  type="button"
+                  className="plain"
+                  aria-label={t('mobile.plan.itemRemove', { n: n + 1 })}
+                  onClick={() => agenda.remove(item)}
+                >
+                  <Icon name="close" />
+                </button>
+              </li>
+            ))}
+          </ol>
+        )}
+        <button type="button" className="text more" onClick={() => agenda.add(newItem())}>
+          <Icon name="plus" />
+          {t('mobile.record.addItem')}
+        </button>
+        <GuestFields organisationId={organisationId} guests={plan.guests} onGuests={(guests) => draft.change({ guests })} />
+      </form>
+    </Page>
+  )
+}

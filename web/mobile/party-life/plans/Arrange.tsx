@@ -1,0 +1,276 @@
+/** 本季度还缺的，最省事地安排好: what the rules propose, to be looked at, changed and accepted. Accepting makes ordinary gatherings. */
+import { useState } from 'react'
+import { useLocation, useSearch } from 'wouter'
+import { putGathering } from '#contract/party-life/meetings'
+import { agendaFor, type ProposedAddition, type ProposedGathering, type Sentence } from '#rules'
+import { call } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { addToPlan } from '../../../shared/party-life/meetings/plan.ts'
+import { useWork } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { arrangeQuarter, arrangeYear, judge, type Kit, momentsOf, useYear, type YearOf } from '../../../shared/party-life/plans/basis.ts'
+import { may } from '../meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { showShortDay, thisYear } from '../../ui/days.ts'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import './year.css'
+
+export function Arrange() {
+  const t = useT()
+  const { post } = useSession()
+  const asked = new URLSearchParams(useSearch()).get('year')
+  const year = asked !== null && /^\d{4}$/.test(asked) ? asked : thisYear()
+  const heading = asked === null ? t('mobile.arrange.title') : t('mobile.arrange.yearTitle', { year })
+  const read = useYear(post?.organisationId ?? '', year)
+  if (may(post, 'write:plan') && read.data !== undefined) return <Proposals title={heading} of={read.data} wholeYear={asked !== null} />
+  return (
+    <Page title={heading} back="/year">
+      {may(post, 'write:plan') ? <Asked asked={read}>{() => null}</Asked> : <Empty text={t('mobile.year.notYours')} />}
+    </Page>
+  )
+}
+
+/** Ids are made once with the proposal, so that accepting twice is once. */
+const withIds = <P extends Pick<ProposedAddition, 'kinds' | 'agenda'>>(proposal: P) => ({
+  ...proposal,
+  segments: proposal.kinds.map((kind) => ({ id: newId(), kind })),
+  lineIds: proposal.agenda.map(newId),
+})
+
+interface Item extends ReturnType<typeof withIds<ProposedGathering>> {
+  id: string
+  /** The kit whose agenda is taken over. */
+  kit: Kit | undefined
+}
+
+/** What is on the agenda beside what a kit brings for its theme day. */
+const linesOf = ({ kit, kinds, agenda }: Item) => (kit === undefined ? agenda : agendaFor(kinds.filter((kind) => kind !== 'THEME_DAY')))
+
+const toggled = (ids: ReadonlySet<string>, id: string, is: boolean) => new Set(is ? [...ids, id] : [...ids].filter((each) => each !== id))
+
+function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearOf; wholeYear: boolean }) {
+  const t = useT()
+  const say = useSay()
+  const [, navigate] = useLocation()
+  // What was proposed when the page was opened stays while it is edited, whatever arrives meanwhile.
+  const [proposed] = useState(() => (wholeYear ? arrangeYear(of) : arrangeQuarter(of)))
+  const [items, setItems] = useState<Item[]>(() => proposed.gatherings.map((each) => ({ ...withIds(each), id: newId(), kit: undefined })))
+  const [added] = useState(() => proposed.additions.map((each) => ({ ...withIds(each), id: each.gatheringId })))
+  const [leftOut, setLeftOut] = useState<ReadonlySet<string>>(new Set())
+  const [done, setDone] = useState<ReadonlySet<string>>(new Set())
+  const { run, busy, problem } = useWork(accept)
+  const isTaken = ({ id }: { id: string }) => !leftOut.has(id)
+  const taken = items.filter(isTaken)
+  const works = [
+    ...taken.map((item) => ({ id: item.id, work: () => plan(item) })),
+    ...added.filter(isTaken).map((item) => ({ id: item.id, work: () => addTo(item) })),
+  ]
+  const agendaOf = (lines: readonly Sentence[], ids: readonly string[]) =>
+    lines.map((line, n) => ({ id: ids[n] ?? '', title: say(line), note: '' }))
+
+  /** All at once: each is kept on this phone before the first has arrived, and is sent also when the page is closed. */
+  async function accept(): Promise<void> {
+    const left = works.filter(({ id }) => !done.has(id))
+    const all = await Promise.allSettled(
+      left.map(async ({ id, work }) => {
+        await work()
+        setDone((now) => toggled(now, id, true))
+      }),
+    )
+    for (const one of all) if (one.status === 'rejected') throw one.reason
+  }
+
+  function plan(item: Item): Promise<unknown> {
+    const { kit, segments, mode, place, groupId } = item
+    const title = kit === undefined ? say(item.title) : t('mobile.arrange.withKit', { title: say(item.title), kit: kit.title })
+    const agenda = [...(kit?.agenda ?? []), ...agendaOf(linesOf(item), item.lineIds)]
+    const params = { organisationId: of.organisationId, gatheringId: item.id }
+    return call(putGathering, { params, body: { title, segments, agenda, mode, place, groupId, ...momentsOf(item) } })
+  }
+
+  const addTo = ({ id, segments, agenda, lineIds }: (typeof added)[number]) =>
+    addToPlan({ organisationId: of.organisationId, gatheringId: id }, segments, agendaOf(agenda, lineIds))
+
+  if (items.length + added.length + proposed.unmet.length === 0) {
+    return (
+      <Page title={heading} back="/year">
+        <Empty text={t('mobile.arrange.nothing')} />
+      </Page>
+    )
+  }
+  return (
+    <Page
+      title={heading}
+      back="/year"
+      foot={
+        <>
+          <Wrong problem={problem} />
+          <button
+            type="button"
+            className="button wide"
+            disabled={busy || works.length === 0 || taken.some(({ day }) => day < of.today)}
+            onClick={() =>
+              void run(undefined).then(
+                () => navigate('/year', { replace: true }),
+                () => {},
+              )
+            }
+          >
+            {busy
+              ? t('mobile.arrange.doing', { done: done.size, count: works.length })
+              : t('mobile.arrange.accept', { count: works.length })}
+          </button>
+        </>
+      }
+    >
+      <p className="lead" aria-live="polite">
+        {t('mobile.arrange.summary', { needs: proposed.served, count: works.length, days: new Set(taken.map(({ day }) => day)).size })}
+      </p>
+      {added.map((item) => (
+        <article key={item.id} className="card proposal" data-out={isTaken(item) ? undefined : ''}>
+          <div className="proposal-head">
+            <h2>{t('mobile.arrange.addTo', { title: item.title })}</h2>
+            <Take taken={isTaken(item)} title={item.title} onTake={(is) => setLeftOut(toggled(leftOut, item.id, !is))} />
+          </div>
+          <p className="quiet">{say(item.why)}</p>
+        </article>
+      ))}
+      {items.map((item) => (
+        <Proposal
+          key={item.id}
+          of={of}
+          item={item}
+          others={taken.filter(({ id }) => id !== item.id)}
+          taken={isTaken(item)}
+          onTake={(is) => setLeftOut(toggled(leftOut, item.id, !is))}
+          onChange={(part) => setItems(items.map((each) => (each === item ? { ...each, ...part } : each)))}
+        />
+      ))}
+      {proposed.unmet.map((each) => (
+        <p key={`${each.kind}${each.duty?.period ?? ''}`} className="card late-edge">
+          {say(each.why)}
+        </p>
+      ))}
+    </Page>
+  )
+}
+
+interface ProposalProps {
+  of: YearOf
+  item: Item
+  others: readonly Item[]
+  taken: boolean
+  onTake: (taken: boolean) => void
+  onChange: (changes: Partial<Item>) => void
+}
+
+function Proposal({ of, item, others, taken, onTake, onChange }: ProposalProps) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const title = say(item.title)
+  const { clashes, better } = judge(of, item, others)
+  const isPast = item.day < of.today
+  const calendar = of.calendar.find(({ day }) => day === item.day)
+  return (
+    <article className="card proposal" data-out={taken ? undefined : ''}>
+      <div className="proposal-head">
+        <h2>{title}</h2>
+        <Take taken={taken} title={title} onTake={onTake} />
+      </div>
+      <div className="proposal-times">
+        <input
+          type="date"
+          aria-label={t('mobile.arrange.day', { title })}
+          value={item.day}
+          min={of.today}
+          max={`${of.year}-12-31`}
+          onChange={(event) => event.target.value !== '' && onChange({ day: event.target.value })}
+        />
+        <input
+          type="time"
+          aria-label={t('mobile.arrange.start', { title })}
+          value={item.start}
+          onChange={(event) => event.target.value !== '' && onChange({ start: event.target.value })}
+        />
+      </div>
+      <p className="quiet">
+        {showShortDay(item.day, language)}
+        {calendar !== undefined && ` · ${t('mobile.arrange.lunar', { lunar: say(calendar.lunar) })}`}
+        {calendar?.market === true && ` · ${t('mobile.arrange.market')}`}
+        {item.place !== '' && ` · ${item.place}`}
+      </p>
+      {item.people.startsWith('GROUP') && of.basis.groups.length > 1 && (
+        <select
+          aria-label={t('shared.plan.group')}
+          value={item.groupId ?? ''}
+          onChange={(event) => onChange({ groupId: event.target.value, people: `GROUP:${event.target.value}` })}
+        >
+          {of.basis.groups.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </select>
+      )}
+      <p>{say(item.why)}</p>
+      {isPast && <p className="note late">{t('mobile.arrange.past')}</p>}
+      {clashes.map(({ what, sentence }) => (
+        <p key={what} className="note late">
+          {say(sentence)}
+        </p>
+      ))}
+      {better !== undefined && (
+        <button type="button" className="text" onClick={() => onChange({ day: better })}>
+          {t('mobile.year.better', { day: showShortDay(better, language) })}
+        </button>
+      )}
+      <Kits of={of} item={item} onChange={onChange} />
+      <details>
+        <summary>{t('mobile.arrange.agenda')}</summary>
+        <ol className="points">
+          {item.kit?.agenda.map((line) => (
+            <li key={line.id}>{line.title}</li>
+          ))}
+          {linesOf(item).map((line) => (
+            <li key={line.zh}>{say(line)}</li>
+          ))}
+        </ol>
+      </details>
+    </article>
+  )
+}
+
+function Take({ taken, title, onTake }: { taken: boolean; title: string; onTake: (taken: boolean) => void }) {
+  const t = useT()
+  return (
+    <label className="proposal-take">
+      <span className="unseen">{t('mobile.arrange.take', { title })}</span>
+      <input type="checkbox" checked={taken} onChange={(event) => onTake(event.target.checked)} />
+    </label>
+  )
+}
+
+/** For a theme day: the kits from above for its month. */
+function Kits({ of, item, onChange }: Pick<ProposalProps, 'of' | 'item' | 'onChange'>) {
+  const t = useT()
+  const kits = of.basis.kits.filter(({ month }) => item.day.startsWith(month))
+  if (kits.length === 0 || !item.kinds.includes('THEME_DAY')) return null
+  return (
+    <select
+      aria-label={t('mobile.arrange.kit')}
+      value={item.kit?.id ?? ''}
+      onChange={(event) => onChange({ kit: kits.find(({ id }) => id === event.target.value) })}
+    >
+      <option value="">{t('mobile.arrange.noKit')}</option>
+      {kits.map(({ id, title, organisationName }) => (
+        <option key={id} value={id}>
+          {t('mobile.arrange.useKit', { title, organisation: organisationName })}
+        </option>
+      ))}
+    </select>
+  )
+}

@@ -1,0 +1,167 @@
+/** A theme-day kit from above: what to read, hear and do, and one touch that plans the theme day with it. */
+import { useEffect, useState } from 'react'
+import { Link, useLocation, useSearch } from 'wouter'
+import { putGathering, segmentKinds } from '#contract/party-life/meetings'
+import { getKitFile } from '#contract/party-life/plans'
+import { callForFile } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAnswers } from '../../../shared/questions.ts'
+import { useAction } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { useFile } from '../../../shared/download.ts'
+import { arrangeYear, dayOfRow, fixedDays, type Kit, momentsOf, useYear, type YearOf } from '../../../shared/party-life/plans/basis.ts'
+import { may, pathOf } from '../meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { addDays, lastOf, today } from '../../ui/days.ts'
+import { Fields } from '../../ui/Fields.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { ReadAloud } from '../../ui/ReadAloud.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import './year.css'
+
+export function KitPage({ kitId }: { kitId: string }) {
+  const t = useT()
+  const { post } = useSession()
+  const month = new URLSearchParams(useSearch()).get('month') ?? today()
+  const asked = useYear(post?.organisationId ?? '', month.slice(0, 4))
+  const kit = asked.data?.basis.kits.find(({ id }) => id === kitId)
+  if (asked.data !== undefined && kit !== undefined) return <Shown of={asked.data} kit={kit} />
+  return (
+    <Page title={t('mobile.kit.title')} back="/year">
+      <Asked asked={asked}>{() => <Empty text={t('mobile.kit.gone')} />}</Asked>
+    </Page>
+  )
+}
+
+/** The day to propose: as the year is arranged, else the fixed day, else in a few days. */
+function dayFor(of: YearOf, kit: Kit): string {
+  const arranged = arrangeYear(of).gatherings.find(({ day, kinds }) => day.startsWith(kit.month) && kinds.includes('THEME_DAY'))
+  const fixed = fixedDays(of).find((day) => day.startsWith(kit.month) && day >= of.today)
+  const soon = addDays(of.today, 3)
+  return arranged?.day ?? fixed ?? (soon.startsWith(kit.month) ? soon : lastOf(kit.month))
+}
+
+function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
+  const t = useT()
+  const { post } = useSession()
+  const [, navigate] = useLocation()
+  const series = of.basis.series.find(({ kinds }) => kinds.includes('THEME_DAY'))
+  const answers = useAnswers(() => ({ day: dayFor(of, kit), start: series?.start ?? '19:30' }))
+  const [ids] = useState(() => ({ gatheringId: newId(), segmentId: newId() }))
+  const planning = useAction(putGathering)
+  const planned = of.rows.find(
+    (row) => dayOfRow(row).startsWith(kit.month) && row.state !== 'CANCELLED' && row.segments.some(({ kind }) => kind === 'THEME_DAY'),
+  )
+  const over = `${kit.month}-31` < of.today
+  const params = { organisationId: of.organisationId, gatheringId: ids.gatheringId }
+
+  async function plan(): Promise<void> {
+    const title = t('mobile.arrange.withKit', { title: t(segmentKinds.words.THEME_DAY), kit: kit.title })
+    const moments = momentsOf({ ...answers.value, minutes: series?.minutes ?? 90 })
+    const body = {
+      title,
+      segments: [{ id: ids.segmentId, kind: 'THEME_DAY' as const }],
+      mode: series?.mode ?? ('ONSITE' as const),
+      place: series?.place ?? '',
+      agenda: kit.agenda,
+      ...moments,
+    }
+    await planning.run({ params, body })
+    navigate(pathOf({ organisationId: of.organisationId, id: ids.gatheringId }), { replace: true })
+  }
+
+  return (
+    <Page
+      title={kit.title}
+      back="/year"
+      foot={
+        may(post, 'write:plan') && !over ? (
+          <>
+            <Wrong problem={planning.problem} />
+            <button type="button" className="button wide" disabled={planning.busy} onClick={() => void plan().catch(() => {})}>
+              {t('mobile.kit.plan')}
+            </button>
+          </>
+        ) : undefined
+      }
+    >
+      <p className="quiet">{t('mobile.kit.from', { organisation: kit.organisationName, month: kit.month })}</p>
+      {planned !== undefined && (
+        <Link href={pathOf(planned)} className="year-link card">
+          {t('mobile.kit.planned', { title: planned.title })}
+        </Link>
+      )}
+      {may(post, 'write:plan') && !over && (
+        <section className="card proposal-times">
+          <Fields
+            {...answers}
+            asks={{ day: { type: 'day', label: t('shared.plan.day') }, start: { type: 'time', label: t('shared.plan.from') } }}
+          />
+        </section>
+      )}
+      {kit.agenda.length > 0 && (
+        <section className="card proposal">
+          <h2>{t('mobile.meeting.agenda')}</h2>
+          <ol className="points">
+            {kit.agenda.map((item) => (
+              <li key={item.id}>{item.title}</li>
+            ))}
+          </ol>
+        </section>
+      )}
+      {kit.task !== '' && (
+        <section className="card">
+          <h2>{t('mobile.kit.task')}</h2>
+          <p className="prose">{kit.task}</p>
+        </section>
+      )}
+      {kit.reading !== '' && (
+        <section className="card">
+          <h2>{t('mobile.kit.reading')}</h2>
+          <p className="prose">{kit.reading}</p>
+          <ReadAloud text={kit.reading} />
+        </section>
+      )}
+      {kit.files.map((file) => (
+        <KitFile key={file.fileId} of={of} kit={kit} file={file} />
+      ))}
+    </Page>
+  )
+}
+
+function KitFile({ of, kit, file }: { of: YearOf; kit: Kit; file: Kit['files'][number] }) {
+  const t = useT()
+  const [url, setUrl] = useState<string>()
+  const { take, problem } = useFile(
+    (kitFileId: string) => callForFile(getKitFile, { params: { organisationId: of.organisationId, kitId: kit.id, kitFileId } }),
+    (content) => setUrl(URL.createObjectURL(content)),
+  )
+  useEffect(() => () => (url === undefined ? undefined : URL.revokeObjectURL(url)), [url])
+
+  return (
+    <section className="card">
+      <p>
+        {file.name} <span className="quiet">{t('mobile.kit.size', { kilobytes: Math.max(1, Math.round(file.bytes / 1000)) })}</span>
+      </p>
+      {problem && (
+        <p className="note late" role="alert">
+          {t('shared.notReached')}
+        </p>
+      )}
+      {url === undefined ? (
+        <button type="button" className="button outline wide" onClick={() => take(file.fileId)}>
+          {t(file.mediaType.startsWith('audio/') ? 'mobile.kit.listen' : 'mobile.kit.open')}
+        </button>
+      ) : file.mediaType.startsWith('audio/') ? (
+        // oxlint-disable-next-line jsx-a11y/media-has-caption -- the reading beside it is the text
+        <audio controls autoPlay src={url} />
+      ) : (
+        <a className="button outline wide" href={url} target="_blank" rel="noreferrer" download={file.name}>
+          {t('mobile.kit.open')}
+        </a>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,276 @@
+/** The fixed days of the branch and the market days of its town, set once. */
+import { type FormEvent, useState } from 'react'
+import { kindsHeldAt, segmentKinds } from '#contract/party-life/meetings'
+import { getPlanBasis, marketWishes, putMarketDays, putSeries } from '#contract/party-life/plans'
+import { marketInWords } from '#rules'
+import { newId } from '../../../shared/device.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { among, pathsOf, type Questions, useAnswers } from '../../../shared/questions.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import type { Basis } from '../../../shared/party-life/plans/basis.ts'
+import { may } from '../meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Chips } from '../../ui/Chips.tsx'
+import { addDays, today } from '../../ui/days.ts'
+import { Fields } from '../../ui/Fields.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { SeriesLine } from './SeriesLine.tsx'
+import './year.css'
+
+type Series = Basis['series'][number]
+
+export function SeriesPage() {
+  const t = useT()
+  const { post } = useSession()
+  const asked = useOperation(getPlanBasis, { params: { organisationId: post?.organisationId ?? '' }, query: {} })
+  const [editing, setEditing] = useState<Series | 'new'>()
+  if (asked.data !== undefined && editing !== undefined) {
+    const close = () => setEditing(undefined)
+    return <SeriesForm basis={asked.data} series={editing === 'new' ? undefined : editing} onClose={close} />
+  }
+  return (
+    <Page title={t('mobile.series.title')} back="/year">
+      {may(post, 'write:plan') ? (
+        <Asked asked={asked}>
+          {(basis) => (
+            <>
+              {basis.series.map((series) => (
+                <article key={series.id} className="card">
+                  <SeriesLine series={series} />
+                  <button type="button" className="text" onClick={() => setEditing(series)}>
+                    {t('mobile.series.edit')}
+                  </button>
+                </article>
+              ))}
+              {basis.series.length === 0 && <Empty text={t('mobile.series.empty')} />}
+              <button type="button" className="button outline" onClick={() => setEditing('new')}>
+                {t('mobile.series.add')}
+              </button>
+              <MarketForm key={basis.version} basis={basis} />
+            </>
+          )}
+        </Asked>
+      ) : (
+        <Empty text={t('mobile.year.notYours')} />
+      )}
+    </Page>
+  )
+}
+
+const ways = ['DATE', 'WEEKDAY', 'LUNAR', 'MARKET'] as const
+const allMonths = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
+const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
+const nths = ['1', '2', '3', '4', '-1'] as const
+
+const usual = { kinds: ['THEME_DAY' as const], groupId: '', months: allMonths, start: '19:30', minutes: 90, place: '' }
+
+/** A fixed day as the form takes it: how it is found in the month, and each way's own numbers. */
+const typedOf = ({ on, ...series }: Omit<Partial<Series>, 'title'> & { title: string }) => ({
+  ...usual,
+  ...series,
+  groupId: series.groupId ?? '',
+  by: on?.by ?? ('DATE' as const),
+  day: on !== undefined && 'day' in on ? String(on.day) : '5',
+  nth: on !== undefined && 'nth' in on ? String(on.nth) : '1',
+  weekday: on?.by === 'WEEKDAY' ? String(on.weekday) : '6',
+})
+
+function onOf({ by, day, nth, weekday }: ReturnType<typeof typedOf>): Series['on'] {
+  if (by === 'WEEKDAY') return { by, nth: Number(nth), weekday: Number(weekday) }
+  return by === 'MARKET' ? { by, nth: Math.min(3, Math.max(1, Number(nth))) } : { by, day: Number(day) }
+}
+
+interface SeriesFormProps {
+  basis: Basis
+  series: Series | undefined
+  onClose: () => void
+}
+
+function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
+  const t = useT()
+  const [seriesId] = useState(() => series?.id ?? newId())
+  const answers = useAnswers(() => typedOf(series ?? { title: t('mobile.series.usualTitle') }))
+  const { value: typed, change } = answers
+  const { by, kinds, months } = typed
+  const { run, busy, problem } = useAction(putSeries)
+  const wrong = (name: string) => problem?.of(`body.${name}`)
+  const isNth = by === 'WEEKDAY' || by === 'MARKET'
+
+  function save(until: string | null) {
+    const { title, groupId, start, minutes, place } = typed
+    const { mode = 'ONSITE', from = today(), version } = series ?? {}
+    const group = kinds.includes('GROUP_MEETING') ? groupId || null : null
+    const body = { title, kinds, groupId: group, months, on: onOf(typed), start, minutes, mode, place, from, until, version }
+    run({ params: { organisationId: basis.organisationId, seriesId }, body }).then(onClose, () => {})
+  }
+
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    save(series?.until ?? null)
+  }
+
+  const asks = {
+    title: { type: 'text', label: t('mobile.series.name'), longest: 60 },
+    groupId: kinds.includes('GROUP_MEETING') && {
+      type: 'one of',
+      label: t('shared.plan.group'),
+      none: t('shared.record.choose'),
+      ...among(basis.groups.map(({ id, name }) => [id, name])),
+    },
+    by: { type: 'one of', label: t('mobile.series.by'), spread: true, ...among(ways.map((way) => [way, t(`mobile.series.ways.${way}`)])) },
+    day: !isNth && { type: 'digits', label: t(`mobile.series.day.${by}`), longest: 2, sentAs: 'on' },
+    nth: isNth && {
+      type: 'one of',
+      label: t('mobile.series.nth'),
+      sentAs: 'on',
+      ...among(
+        nths.slice(0, by === 'MARKET' ? 3 : 5).map((n) => [n, t(n === '-1' ? 'mobile.series.last' : 'mobile.series.number', { n })]),
+      ),
+    },
+    weekday: by === 'WEEKDAY' && {
+      type: 'one of',
+      label: t('mobile.series.weekday'),
+      ...among(weekdays.map((each) => [String(each), t(`mobile.series.weekdays.${each}`)])),
+    },
+    start: { type: 'time', label: t('shared.plan.from'), short: true },
+    minutes: { type: 'count', label: t('mobile.series.minutes'), short: true },
+    place: { type: 'text', label: t('shared.plan.place'), longest: 120 },
+  } satisfies Questions<typeof typed>
+  return (
+    <Page
+      title={t(series === undefined ? 'mobile.series.add' : 'mobile.series.edit')}
+      back="/year/series"
+      foot={
+        <>
+          <Wrong problem={problem} except={['body.kinds', 'body.months', ...pathsOf(asks)]} />
+          <div className="acts">
+            <button type="button" className="button outline" onClick={onClose}>
+              {t('mobile.series.back')}
+            </button>
+            <button type="submit" form="series" className="button" disabled={busy}>
+              {t('mobile.series.save')}
+            </button>
+          </div>
+        </>
+      }
+    >
+      <form id="series" onSubmit={submit} noValidate>
+        <Chips
+          label={t('mobile.plan.kinds')}
+          wrong={wrong('kinds')}
+          chosen={kinds}
+          options={kindsHeldAt({ aboveBranches: false })
+            .filter((kind) => kind !== 'GROUP_MEETING' || basis.groups.length > 0 || kinds.includes(kind))
+            .map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
+          onChange={(chosen) => change({ kinds: chosen })}
+        />
+        <section className="card">
+          <Fields {...answers} asks={asks} wrong={wrong} />
+        </section>
+        <Chips
+          label={t('mobile.series.inMonths')}
+          wrong={wrong('months')}
+          chosen={months}
+          options={allMonths.map((value) => ({ value, name: t(`shared.period.m${String(value).padStart(2, '0') as '01'}`) }))}
+          onChange={(chosen) => change({ months: chosen.toSorted((a, b) => a - b) })}
+        />
+        {series !== undefined && series.until === null && (
+          <button type="button" className="text more" onClick={() => save(maxDay(addDays(today(), -1), series.from))}>
+            {t('mobile.series.end')}
+          </button>
+        )}
+      </form>
+    </Page>
+  )
+}
+
+const maxDay = (a: string, b: string) => (a > b ? a : b)
+
+const marketWays = ['NONE', 'LUNAR_TEN', 'SOLAR_TEN', 'BRANCH', 'EVERY'] as const
+type MarketWay = (typeof marketWays)[number]
+const digits = [1, 2, 3, 4, 5, 6, 7, 8, 9, 0]
+const branches = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]
+
+interface Market {
+  by: MarketWay
+  numbers: number[]
+  days: number
+  from: string
+  wish: Basis['marketWish']
+}
+
+function marketOf({ by, numbers, days, from }: Market): Basis['market'] {
+  if (by === 'NONE') return null
+  if (by === 'EVERY') return { by, days, from }
+  return by === 'BRANCH' ? { by, branches: numbers } : { by, ends: numbers }
+}
+
+function MarketForm({ basis }: { basis: Basis }) {
+  const t = useT()
+  const say = useSay()
+  const { organisationId, market, marketWish, version } = basis
+  const answers = useAnswers<Market>(() => ({
+    by: market?.by ?? 'NONE',
+    numbers: market === null || market.by === 'EVERY' ? [] : market.by === 'BRANCH' ? market.branches : market.ends,
+    days: 6,
+    from: today(),
+    wish: marketWish,
+    ...(market?.by === 'EVERY' && market),
+  }))
+  const { value: typed, change } = answers
+  const { by, numbers, wish } = typed
+  const { run, busy, problem } = useAction(putMarketDays)
+  const choices = by === 'BRANCH' ? branches : by === 'LUNAR_TEN' || by === 'SOLAR_TEN' ? digits : []
+  const save = () =>
+    run({ params: { organisationId }, body: { market: marketOf(typed), marketWish: by === 'NONE' ? 'NONE' : wish, version } })
+  return (
+    <section className="card">
+      <h2>{t('mobile.market.title')}</h2>
+      <p className="quiet">{market === null ? t('mobile.market.none') : say(marketInWords(market))}</p>
+      <Fields
+        {...answers}
+        asks={{
+          by: {
+            type: 'one of',
+            label: t('mobile.market.by'),
+            ...among(marketWays.map((way) => [way, t(`mobile.market.ways.${way}`)])),
+            also: () => ({ numbers: [] }),
+          },
+        }}
+      />
+      {choices.length > 0 && (
+        <Chips
+          label={t('mobile.market.title')}
+          quiet
+          chosen={numbers}
+          options={choices.map((value) => ({
+            value,
+            name: t(by === 'BRANCH' ? `mobile.market.branch.b${value}` : `mobile.market.digit.d${value}`),
+          }))}
+          onChange={(chosen) => change({ numbers: chosen })}
+        />
+      )}
+      <Fields
+        {...answers}
+        wrong={(name) => problem?.of(`body.${name}`)}
+        asks={{
+          days: by === 'EVERY' && { type: 'count', label: t('mobile.market.days'), short: true, sentAs: 'market.days' },
+          from: by === 'EVERY' && { type: 'day', label: t('mobile.market.from'), short: true, sentAs: 'market.from' },
+          wish: by !== 'NONE' && { type: 'one of', label: t('mobile.market.wish'), options: marketWishes, spread: true },
+        }}
+      />
+      <Wrong problem={problem} except={by === 'EVERY' ? ['body.market.days', 'body.market.from'] : []} />
+      <button
+        type="button"
+        className="button outline"
+        disabled={busy || (choices.length > 0 && numbers.length === 0)}
+        onClick={() => void save().catch(() => {})}
+      >
+        {t('mobile.market.save')}
+      </button>
+    </section>
+  )
+}

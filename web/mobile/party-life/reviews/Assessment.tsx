@@ -1,0 +1,96 @@
+/** 个人自评: what I say of myself, sealed as soon as it is sent. */
+import { useState, type FormEvent } from 'react'
+import { useLocation } from 'wouter'
+import { getMyLife } from '#contract/party-life/anniversaries'
+import { putMyAssessment } from '#contract/party-life/reviews'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Empty, Loading } from '../../../shared/states.tsx'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Choice } from '../../ui/Choice.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { useSealedWord } from '../../ui/sealedWord.ts'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { type Grade, gradeOptions } from './words.ts'
+
+interface Written {
+  text: string
+  own: Grade | 'NONE'
+}
+
+export function Assessment() {
+  const t = useT()
+  const asked = useOperation(getMyLife, {})
+  const draft = useSealedWord<Written & { year: string }>('assessment')
+  return (
+    <Page title={t('mobile.reviews.assess.title')} back="/reviews">
+      <Asked asked={asked}>
+        {({ review }) =>
+          review?.may.includes('assess') !== true ? (
+            <Empty text={t('mobile.reviews.step.over')} />
+          ) : draft.value === undefined ? (
+            <Loading />
+          ) : (
+            <Form
+              year={review.year}
+              before={draft.value?.year === review.year ? draft.value : { text: review.assessment, own: review.ownGrade ?? 'NONE' }}
+              keep={(written) => draft.keep(written && { ...written, year: review.year })}
+            />
+          )
+        }
+      </Asked>
+    </Page>
+  )
+}
+
+interface FormProps {
+  year: string
+  before: Written
+  /** What is written and not sent stays on this phone, sealed; null once it is sent. */
+  keep: (written: Written | null) => void
+}
+
+function Form({ year, before, keep }: FormProps) {
+  const t = useT()
+  const [, navigate] = useLocation()
+  const { run, busy, problem } = useAction(putMyAssessment)
+  const [written, setWritten] = useState(before)
+  const { text, own } = written
+
+  function write(part: Partial<Written>) {
+    const next = { text, own, ...part }
+    setWritten(next)
+    keep(next)
+  }
+
+  async function send(event: FormEvent) {
+    event.preventDefault()
+    await run({ params: { year }, body: { text, ownGrade: own === 'NONE' ? null : own } })
+    keep(null)
+    navigate('/reviews', { replace: true })
+  }
+
+  return (
+    <form onSubmit={(event) => void send(event).catch(() => {})} noValidate>
+      <section className="card">
+        <Field label={t('mobile.reviews.assess.text')} hint={t('mobile.reviews.assess.hint')} wrong={problem?.of('body.text')}>
+          {(attributes) => (
+            <textarea {...attributes} rows={10} maxLength={8000} value={text} onChange={(event) => write({ text: event.target.value })} />
+          )}
+        </Field>
+        <Choice
+          label={t('mobile.reviews.assess.grade')}
+          value={own}
+          options={[...gradeOptions(t), { value: 'NONE' as const, name: t('mobile.reviews.assess.noGrade') }]}
+          onChange={(grade) => write({ own: grade })}
+        />
+      </section>
+      <p className="note">{t('mobile.reviews.assess.sealed')}</p>
+      <Wrong problem={problem} except={['body.text']} />
+      <button type="submit" className="button wide" disabled={busy || text.trim() === ''}>
+        {t('mobile.reviews.assess.send')}
+      </button>
+    </form>
+  )
+}

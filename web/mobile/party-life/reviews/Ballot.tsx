@@ -1,0 +1,120 @@
+/** 党员互评: one grade for each of the others, then into the box. What is in the box cannot be taken out and is read by nobody. */
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { getMyLife } from '#contract/party-life/anniversaries'
+import { grades } from '#contract/party-life/reviews'
+import { useT } from '../../../shared/i18n.ts'
+import { useWork, useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Choice } from '../../ui/Choice.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Sure } from '../../ui/Sure.tsx'
+import { castBallot } from './ballot.ts'
+import type { Life } from './life.ts'
+import { ballotOf, gradeForOneself } from './ownLine.ts'
+import { type Grade, gradeOptions } from './words.ts'
+
+export function Ballot() {
+  const t = useT()
+  const asked = useOperation(getMyLife, {})
+  return (
+    <Asked asked={asked}>
+      {({ organisationId, review }) =>
+        review?.may.includes('cast') !== true ? (
+          <Page title={t('mobile.reviews.ballot.title')} back="/reviews">
+            <Empty text={t(`mobile.reviews.step.${review?.cast ? 'inBox' : review?.destroyed ? 'destroyed' : 'notYet'}`)} />
+          </Page>
+        ) : (
+          <Paper organisationId={organisationId ?? ''} review={review} />
+        )
+      }
+    </Asked>
+  )
+}
+
+type Chosen = Grade | 'ABSTAIN'
+
+/** What was marked and is not in the box yet, by account and year: whoever looks at another page meanwhile finds it again. Only while the app is open. */
+const marked = new Map<string, Record<string, Chosen>>()
+
+interface PaperProps {
+  organisationId: string
+  review: NonNullable<Life['review']>
+}
+
+function Paper({ organisationId, review }: PaperProps) {
+  const t = useT()
+  const [, navigate] = useLocation()
+  const { accountId, member } = useSession().me
+  const { run, busy, problem } = useWork(castBallot)
+  const name = `${accountId} ${review.year}`
+  const [chosen, setChosen] = useState(marked.get(name) ?? {})
+  const [asking, setAsking] = useState(false)
+  const left = review.others.filter(({ memberId }) => chosen[memberId] === undefined).length
+  const lines = review.others.map(({ memberId }) => {
+    const grade = chosen[memberId] ?? 'ABSTAIN'
+    return { memberId, grade: grade === 'ABSTAIN' ? null : grade }
+  })
+  const own = gradeForOneself(lines)
+
+  function mark(memberId: string, grade: Chosen) {
+    const all = { ...chosen, [memberId]: grade }
+    marked.set(name, all)
+    setChosen(all)
+  }
+
+  function cast() {
+    run({ accountId, organisationId, year: review.year, rows: ballotOf(lines, member?.memberId ?? ''), people: lines.length + 1 }).then(
+      () => {
+        marked.delete(name)
+        return navigate('/reviews', { replace: true })
+      },
+      () => {},
+    )
+  }
+
+  return (
+    <Page
+      title={t('mobile.reviews.ballot.title')}
+      back="/reviews"
+      foot={
+        <button type="button" className="button wide" disabled={busy} onClick={() => setAsking(true)}>
+          {left === 0 ? t('mobile.reviews.ballot.cast') : t('mobile.reviews.ballot.castLeft', { count: left })}
+        </button>
+      }
+    >
+      <p className="note">{t('mobile.reviews.ballot.secret')}</p>
+      {review.others.map(({ memberId, name: person }) => (
+        <section className="card" key={memberId}>
+          <Choice
+            label={person}
+            value={chosen[memberId] ?? ('' as Chosen)}
+            options={[...gradeOptions(t), { value: 'ABSTAIN' as const, name: t('mobile.reviews.ballot.abstain') }]}
+            onChange={(grade) => mark(memberId, grade)}
+          />
+        </section>
+      ))}
+      <section className="card">
+        <p>
+          <b>{t('mobile.reviews.ballot.own')}</b> {own === null ? t('mobile.reviews.ballot.abstain') : t(grades.words[own])}
+        </p>
+        <p className="note">{t('mobile.reviews.ballot.ownWhy')}</p>
+      </section>
+      {asking && (
+        <Sure
+          title={t('mobile.reviews.ballot.sure')}
+          act={t(busy ? 'mobile.reviews.ballot.casting' : 'mobile.reviews.ballot.cast')}
+          back={t('mobile.reviews.ballot.back')}
+          busy={busy}
+          problem={problem}
+          onAct={cast}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t('mobile.reviews.ballot.final')}</p>
+        </Sure>
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,292 @@
+/** The review of the branch, as the secretary runs it from a phone: one step after the other, each with the button that does it. */
+import { useState } from 'react'
+import { Link, useSearch } from 'wouter'
+import {
+  closeRatings,
+  closeReview,
+  getReview,
+  openRatings,
+  preparations,
+  putPreparation,
+  putReview,
+  reviewStates,
+} from '#contract/party-life/reviews'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { Lacking } from '../../../shared/party-life/reviews/Lacking.tsx'
+import { useAction, useOperation, useSending } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { showShortDay, thisYear, today } from '../../ui/days.ts'
+import { Field } from '../../ui/Field.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Switch } from '../../ui/Switch.tsx'
+import { Why } from '../../ui/Why.tsx'
+import { Sure } from '../../ui/Sure.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { may } from '../meetings/meeting/gathering.ts'
+import { type Review, useReviewYear } from './life.ts'
+
+type Step = Review['preparation'][number]['step']
+
+export function Branch() {
+  const t = useT()
+  const { post } = useSession()
+  const organisationId = post?.organisationId ?? ''
+  const runs = may(post, 'write:review')
+  const { all, year, begun } = useReviewYear(post)
+  // A superior is asked by name of the branch.
+  const of = new URLSearchParams(useSearch()).get('of')
+  const asked = useOperation(getReview, { params: { organisationId, year } }, { enabled: runs && begun })
+  if (!runs) {
+    return (
+      <Page title={t('mobile.reviews.branch.title')} back="/reviews">
+        {of === null ? (
+          <Empty text={t('mobile.reviews.branch.otherPost')} />
+        ) : (
+          <section className="card">
+            <p>{t('mobile.home.desk')}</p>
+            <a className="button small" href={`/console/o/${of}/reviews`}>
+              {t('mobile.home.toConsole')}
+            </a>
+          </section>
+        )}
+      </Page>
+    )
+  }
+  return (
+    <Page title={t('mobile.reviews.branch.title')} back="/reviews">
+      <Asked asked={all}>
+        {() => (begun ? <Asked asked={asked}>{(review) => <Running review={review} />}</Asked> : <Begin organisationId={organisationId} />)}
+      </Asked>
+      <section aria-labelledby="beside">
+        <h2 id="beside">{t('mobile.reviews.branch.beside')}</h2>
+        <ul className="rows card">
+          {(['talks', 'rectifications', 'promises'] as const).map((page) => (
+            <li key={page}>
+              <Link href={page === 'talks' ? '/reviews/branch/talks' : `/reviews/${page}`}>
+                <span>{t(`mobile.reviews.branch.pages.${page}`)}</span>
+                <Icon name="forward" />
+              </Link>
+            </li>
+          ))}
+        </ul>
+      </section>
+    </Page>
+  )
+}
+
+function Begin({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(putReview)
+  const year = thisYear()
+  return (
+    <section className="card">
+      <p>{t('mobile.reviews.branch.notBegun', { year })}</p>
+      <Wrong problem={problem} />
+      <button
+        type="button"
+        className="button wide"
+        disabled={busy}
+        onClick={() => void run({ params: { organisationId, year }, body: {} }).catch(() => {})}
+      >
+        {t('mobile.reviews.branch.begin')}
+      </button>
+    </section>
+  )
+}
+
+function Running({ review }: { review: Review }) {
+  const t = useT()
+  const { state } = review
+  return (
+    <>
+      <p className="quiet">
+        {t('mobile.reviews.year', { year: review.year })} · {t(reviewStates.words[state])}
+      </p>
+      <Preparation review={review} />
+      {state === 'PREPARING' && <Opening review={review} />}
+      {state === 'RATING' && <Rating review={review} />}
+      {(state === 'OPINION' || state === 'CLOSED') && <Opinions review={review} />}
+    </>
+  )
+}
+
+function Preparation({ review }: { review: Review }) {
+  const t = useT()
+  const language = useLanguage()
+  const { run, busy, problem } = useAction(putPreparation)
+  const { organisationId, year } = review
+  // What was just touched shows at once; the answer of the platform follows.
+  const [touched, setTouched] = useState<Partial<Record<Step, boolean>>>({})
+
+  function tick(step: Step, done: boolean, note: string) {
+    setTouched({ ...touched, [step]: done })
+    const settle = () => setTouched({})
+    run({ params: { organisationId, year }, body: { step, doneOn: done ? today() : null, note } }).then(settle, settle)
+  }
+
+  return (
+    <section aria-labelledby="preparation">
+      <h2 id="preparation">{t('mobile.reviews.branch.preparation')}</h2>
+      <div className="card switches">
+        {review.preparation.map(({ step, doneOn, note }) => (
+          <Switch
+            key={step}
+            name={t(preparations.words[step])}
+            hint={
+              doneOn === null
+                ? t(review.state === 'CLOSED' ? 'shared.review.neverDone' : 'mobile.reviews.branch.notDone')
+                : `${showShortDay(doneOn, language)}${note === '' ? '' : ` · ${note}`}`
+            }
+            on={touched[step] ?? doneOn !== null}
+            disabled={busy || !review.may.includes('prepare')}
+            onChange={(done) => tick(step, done, note)}
+          />
+        ))}
+      </div>
+      <Lacking review={review} />
+      <Wrong problem={problem} />
+    </section>
+  )
+}
+
+function Opening({ review }: { review: Review }) {
+  const t = useT()
+  const { run, problem } = useAction(openRatings)
+  const busy = useSending()
+  const { organisationId, year, version } = review
+  return (
+    <section className="card">
+      <p>{t('mobile.reviews.branch.opening', { count: review.people.length })}</p>
+      <Wrong problem={problem} />
+      {review.may.includes('open') ? (
+        <button
+          type="button"
+          className="button wide"
+          disabled={busy}
+          onClick={() => void run({ params: { organisationId, year }, body: { version } }).catch(() => {})}
+        >
+          {t('mobile.reviews.branch.open')}
+        </button>
+      ) : (
+        <p className="quiet">{t('mobile.reviews.branch.secretaryOnly')}</p>
+      )}
+    </section>
+  )
+}
+
+function Rating({ review }: { review: Review }) {
+  const t = useT()
+  const { run, problem } = useAction(closeRatings)
+  const [asking, ask] = useState<'count' | 'withoutPhones'>()
+  const busy = useSending()
+  const { organisationId, year, version, tokens, ballots, people } = review
+  const assessed = people.filter((person) => person.assessed).length
+  return (
+    <section className="card">
+      <p>{t('mobile.reviews.branch.sofar', { assessed, tokens, ballots: ballots ?? '?', count: people.length })}</p>
+      {ballots !== null && ballots < tokens && <p className="note">{t('mobile.reviews.branch.missing', { count: tokens - ballots })}</p>}
+      <p className="quiet">{t('mobile.reviews.branch.paper')}</p>
+      <Wrong problem={problem} />
+      {review.may.includes('count') ? (
+        <div className="acts">
+          <button type="button" className="button" disabled={busy} onClick={() => ask('count')}>
+            {t('mobile.reviews.branch.count')}
+          </button>
+          {['TOO_FEW_BALLOTS', 'BALLOTS_FORGED', 'NOT_FOUND'].includes(problem?.code ?? '') && (
+            <button type="button" className="button outline" disabled={busy} onClick={() => ask('withoutPhones')}>
+              {t('mobile.reviews.branch.withoutPhones')}
+            </button>
+          )}
+        </div>
+      ) : (
+        <p className="quiet">{t('mobile.reviews.branch.secretaryOnly')}</p>
+      )}
+      {asking !== undefined && (
+        <Sure
+          title={t(`mobile.reviews.branch.${asking}`)}
+          act={t(`mobile.reviews.branch.${asking}`)}
+          back={t('mobile.reviews.ballot.back')}
+          busy={busy}
+          problem={null}
+          onAct={() => {
+            ask(undefined)
+            void run({ params: { organisationId, year }, body: { version, withoutPhones: asking === 'withoutPhones' } }).catch(() => {})
+          }}
+          onClose={() => ask(undefined)}
+        >
+          <p>{asking === 'count' ? t('shared.review.closing', { tokens, count: people.length }) : t('shared.review.destroying')}</p>
+        </Sure>
+      )}
+    </section>
+  )
+}
+
+function Opinions({ review }: { review: Review }) {
+  const t = useT()
+  const say = useSay()
+  const { run, problem } = useAction(closeReview)
+  const busy = useSending()
+  const [why, setWhy] = useState(false)
+  const [closing, setClosing] = useState(false)
+  const [overReason, setReason] = useState('')
+  const { organisationId, year, version, quota } = review
+  const written = review.people.filter((person) => person.hasOpinion).length
+  const wrong = problem?.of('body.overReason')
+  return (
+    <section aria-labelledby="opinions">
+      <h2 id="opinions">{t('mobile.reviews.branch.opinions')}</h2>
+      <div className={quota.met ? 'card' : 'card late-edge'}>
+        <p>{say(quota.sentence)}</p>
+        <button type="button" className="text" onClick={() => setWhy(true)}>
+          {t('mobile.duty.why')}
+        </button>
+      </div>
+      <ul className="rows card">
+        <li>
+          <Link href="/reviews/branch/people">
+            <span>{t('mobile.reviews.branch.people')}</span>
+            <b>{t('mobile.reviews.branch.written', { written, count: review.people.length })}</b>
+            <Icon name="forward" />
+          </Link>
+        </li>
+      </ul>
+      <p className="note">{say(review.noDecision)}</p>
+      {review.may.includes('close') && (
+        <button type="button" className="button wide" disabled={busy} onClick={() => setClosing(true)}>
+          {t('mobile.reviews.branch.close')}
+        </button>
+      )}
+      {review.state === 'CLOSED' && <p className="quiet">{t('mobile.reviews.branch.closed', { name: review.closedByName })}</p>}
+      {closing && (
+        <Sure
+          title={t('mobile.reviews.branch.close')}
+          act={t('mobile.reviews.branch.close')}
+          back={t('mobile.reviews.ballot.back')}
+          busy={busy}
+          problem={wrong === undefined ? problem : null}
+          onAct={() =>
+            run({ params: { organisationId, year }, body: { version, overReason } }).then(
+              () => setClosing(false),
+              () => {},
+            )
+          }
+          onClose={() => setClosing(false)}
+        >
+          <p>{t('shared.review.ending')}</p>
+          <Lacking review={review} />
+          {!quota.met && (
+            <Field label={t('mobile.reviews.branch.overReason')} hint={say(quota.sentence)} wrong={wrong}>
+              {(attributes) => (
+                <textarea {...attributes} rows={3} maxLength={500} value={overReason} onChange={({ target }) => setReason(target.value)} />
+              )}
+            </Field>
+          )}
+        </Sure>
+      )}
+      {why && <Why ruleId={quota.ruleId} sentence={quota.sentence} onClose={() => setWhy(false)} />}
+    </section>
+  )
+}

@@ -1,0 +1,144 @@
+/** Grade and opinion of each, one at a time. A sealed text opens with a purpose that the member sees. */
+import { useState } from 'react'
+import { getReview, grades, openPapers, putOpinion } from '#contract/party-life/reviews'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { may } from '../meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Choice } from '../../ui/Choice.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { FormSheet } from '../../ui/FormSheet.tsx'
+import { Icon } from '../../ui/Icon.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { type Review, useReviewYear } from './life.ts'
+import { type Grade, gradeOptions } from './words.ts'
+
+type Person = Review['people'][number]
+
+export function BranchPeople() {
+  const t = useT()
+  const { me, post } = useSession()
+  const [openId, setOpenId] = useState<string | null>(null)
+  const organisationId = post?.organisationId ?? ''
+  const { year, begun } = useReviewYear(post)
+  const asked = useOperation(getReview, { params: { organisationId, year } }, { enabled: begun })
+  return (
+    <Page title={t('mobile.reviews.branch.people')} back="/reviews/branch">
+      <Asked asked={asked}>
+        {(review) => {
+          const open = review.people.find(({ memberId }) => memberId === openId)
+          const writing = review.may.includes('opine')
+          return (
+            <>
+              <ul className="rows card">
+                {review.people.map((person) => (
+                  <Row
+                    key={person.memberId}
+                    person={person}
+                    onOpen={writing && person.memberId !== me.member?.memberId ? () => setOpenId(person.memberId) : undefined}
+                  />
+                ))}
+              </ul>
+              {writing && <p className="note">{t('shared.notOwnAssessment')}</p>}
+              {open !== undefined && <Opinion review={review} person={open} onClose={() => setOpenId(null)} />}
+            </>
+          )
+        }}
+      </Asked>
+    </Page>
+  )
+}
+
+function Row({ person, onOpen }: { person: Person; onOpen: (() => void) | undefined }) {
+  const t = useT()
+  const words = (
+    <>
+      <span>
+        {person.name}
+        <small>{t(person.hasOpinion ? 'mobile.reviews.branch.hasOpinion' : 'mobile.reviews.branch.noOpinion')}</small>
+      </span>
+      <b>{person.probationary ? t('mobile.reviews.branch.probationary') : person.grade === null ? '' : t(grades.words[person.grade])}</b>
+    </>
+  )
+  return (
+    <li>
+      {onOpen === undefined ? (
+        <div>{words}</div>
+      ) : (
+        <button type="button" className="row-button" onClick={onOpen}>
+          {words}
+          <Icon name="forward" />
+        </button>
+      )}
+    </li>
+  )
+}
+
+function Opinion({ review, person, onClose }: { review: Review; person: Person; onClose: () => void }) {
+  const t = useT()
+  const { post } = useSession()
+  const { organisationId, year } = review
+  const { memberId } = person
+  const papers = useAction(openPapers)
+  const { run, busy, problem } = useAction(putOpinion)
+  const [grade, setGrade] = useState<Grade | null>(person.grade)
+  const [opinion, setOpinion] = useState<string | undefined>(person.hasOpinion ? undefined : '')
+  const [assessment, setAssessment] = useState<string | null>(null)
+
+  async function open() {
+    const found = await papers.run({ params: { organisationId, year, memberId }, purpose: t('mobile.reviews.branch.purpose') })
+    setAssessment(found.assessment)
+    setOpinion(found.opinion)
+  }
+
+  const body = { grade: person.probationary ? null : grade, version: person.version, ...(opinion === undefined ? {} : { opinion }) }
+
+  return (
+    <FormSheet
+      title={person.name}
+      act={t('mobile.reviews.save')}
+      busy={busy}
+      problem={problem}
+      fields={['body.opinion']}
+      onSend={() => run({ params: { organisationId, year, memberId }, body })}
+      onClose={onClose}
+    >
+      {(['peers', 'masses'] as const).map((who) => {
+        const votes = person[who]
+        return (
+          votes !== null && (
+            <p key={who} className="quiet">
+              {t(`mobile.reviews.branch.${who}`)}
+              {grades.map((one) => `${t(grades.words[one])} ${votes[one]}`).join(' · ')}
+            </p>
+          )
+        )
+      })}
+      {!may(post, 'decide:review') ? null : assessment === null ? (
+        <>
+          <button type="button" className="button outline wide" disabled={papers.busy} onClick={() => void open().catch(() => {})}>
+            {t('mobile.reviews.branch.openPapers')}
+          </button>
+          <p className="note">{t('mobile.reviews.branch.openNote')}</p>
+          <Wrong problem={papers.problem} />
+        </>
+      ) : (
+        <p className="prose">{assessment === '' ? t('mobile.reviews.branch.noAssessment') : assessment}</p>
+      )}
+      {!person.probationary && (
+        <Choice label={t('mobile.reviews.branch.grade')} value={grade ?? ('' as Grade)} options={gradeOptions(t)} onChange={setGrade} />
+      )}
+      {opinion === undefined ? (
+        <p className="quiet">{t('mobile.reviews.branch.sealed')}</p>
+      ) : (
+        <Field label={t('mobile.reviews.branch.opinion')} wrong={problem?.of('body.opinion')}>
+          {(attributes) => (
+            <textarea {...attributes} rows={5} maxLength={4000} value={opinion} onChange={(event) => setOpinion(event.target.value)} />
+          )}
+        </Field>
+      )}
+    </FormSheet>
+  )
+}

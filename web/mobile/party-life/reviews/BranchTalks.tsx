@@ -1,0 +1,97 @@
+/** 谈心谈话 of the branch: what the rule still asks, in words and by name, and the pairs on record. Political birthdays of the month beside it. */
+import { useState } from 'react'
+import { getMyLife, getPartyDays } from '#contract/party-life/anniversaries'
+import { listTalks, removeTalk } from '#contract/party-life/talks'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { may } from '../meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { showShortDay, thisYear, today } from '../../ui/days.ts'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { NoteTalk } from './NoteTalk.tsx'
+
+export function BranchTalks() {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const { post } = useSession()
+  const [adding, setAdding] = useState(false)
+  const organisationId = post?.organisationId ?? ''
+  const params = { organisationId }
+  const asked = useOperation(listTalks, { params, query: { year: thisYear() } }, { enabled: may(post, 'write:review') })
+  const days = useOperation(getPartyDays, { params, query: { month: today().slice(0, 7) } }, { enabled: may(post, 'write:review') })
+  const people = useOperation(getMyLife, {}).data?.branch ?? []
+  const removing = useAction(removeTalk)
+  return (
+    <Page
+      title={t('mobile.reviews.branch.pages.talks')}
+      back="/reviews/branch"
+      foot={
+        <button type="button" className="button wide" onClick={() => setAdding(true)}>
+          {t('mobile.reviews.talk.add')}
+        </button>
+      }
+    >
+      <Asked asked={asked}>
+        {({ items, asked: rules }) => (
+          <>
+            {rules.map((rule) => (
+              <p key={rule.between} className={rule.met ? 'card ok-edge' : 'card late-edge'}>
+                {say(rule.sentence)}
+              </p>
+            ))}
+            <Wrong problem={removing.problem} />
+            {items.length === 0 ? (
+              <p className="nothing">{t('mobile.reviews.talk.noneBranch')}</p>
+            ) : (
+              <ul className="rows card">
+                {items.map((talk) => (
+                  <li key={talk.id}>
+                    <div>
+                      <span>
+                        {t('mobile.reviews.talk.pair', { name: talk.name, other: talk.otherName })}
+                        <small>{showShortDay(talk.day, language)}</small>
+                      </span>
+                      <button
+                        type="button"
+                        className="text quiet"
+                        disabled={removing.busy}
+                        onClick={() => void removing.run({ params: { organisationId, talkId: talk.id } }).catch(() => {})}
+                      >
+                        {t('mobile.reviews.talk.remove')}
+                        <span className="unseen">{t('mobile.reviews.talk.pair', { name: talk.name, other: talk.otherName })}</span>
+                      </button>
+                    </div>
+                  </li>
+                ))}
+              </ul>
+            )}
+          </>
+        )}
+      </Asked>
+      <section aria-labelledby="days">
+        <h2 id="days">{t('mobile.reviews.birthday.month')}</h2>
+        <Asked asked={days}>
+          {({ birthdays, oaths }) => (
+            <>
+              {birthdays.length + oaths.length === 0 && <p className="nothing">{t('mobile.reviews.birthday.noneMonth')}</p>}
+              {birthdays.map((one) => (
+                <p key={one.memberId} className="card">
+                  {t('mobile.reviews.birthday.of', { name: one.name, day: showShortDay(one.day, language), years: one.years })}
+                </p>
+              ))}
+              {oaths.map((oath) => (
+                <p key={oath.gatheringId} className="card">
+                  {t('mobile.reviews.birthday.renewed', { title: oath.title, note: oath.note })}
+                </p>
+              ))}
+            </>
+          )}
+        </Asked>
+      </section>
+      {adding && <NoteTalk people={people} organisationId={organisationId} onClose={() => setAdding(false)} />}
+    </Page>
+  )
+}

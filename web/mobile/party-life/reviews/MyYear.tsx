@@ -1,0 +1,201 @@
+/** My year: the review step by step, my letters, promises, what I am to put right, whom I talked with, my political birthday. */
+import { type ReactNode, useState } from 'react'
+import { Link } from 'wouter'
+import { listMyCases } from '#contract/core/cases'
+import { getMyLife } from '#contract/party-life/anniversaries'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { may } from '../meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { showShortDay, thisYear, today } from '../../ui/days.ts'
+import { Icon } from '../../ui/Icon.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { type CaseRow, CaseRows } from '../../public-services/services/CaseRows.tsx'
+import { Birthday } from './Birthday.tsx'
+import type { Life } from './life.ts'
+import { NoteTalk } from './NoteTalk.tsx'
+
+export function MyYear() {
+  const t = useT()
+  const { post } = useSession()
+  const asked = useOperation(getMyLife, {})
+  return (
+    <Page title={t('mobile.reviews.title')} back="/me">
+      {may(post, 'write:review') && (
+        <ul className="rows card">
+          <li>
+            <Link href="/reviews/branch">
+              <span>
+                {t('mobile.reviews.branch.title')}
+                <small>{post?.organisationName}</small>
+              </span>
+              <Icon name="forward" />
+            </Link>
+          </li>
+        </ul>
+      )}
+      <Asked asked={asked}>
+        {(life) => (life.organisationId === null ? <Empty text={t('mobile.reviews.noMember')} /> : <Mine life={life} />)}
+      </Asked>
+    </Page>
+  )
+}
+
+function Mine({ life }: { life: Life }) {
+  const t = useT()
+  const { review, letters, birthday } = life
+  const mine = useOperation(listMyCases, {}).data?.items ?? []
+  const kept = (code: string) => mine.filter(({ procedure }) => procedure === code)
+  // First in its month, otherwise at the end.
+  const soon = birthday?.day.startsWith(today().slice(0, 7)) ?? false
+  return (
+    <>
+      {birthday !== null && soon && <Birthday birthday={birthday} soon={soon} />}
+      <section aria-labelledby="review">
+        <h2 id="review">{t('mobile.reviews.review', { year: review?.year ?? '' }).trim()}</h2>
+        {review === null ? <p className="nothing">{t('mobile.reviews.noReview')}</p> : <Steps review={review} />}
+        {letters.length > 0 && (
+          <ul className="rows card">
+            {letters.map((year) => (
+              <li key={year}>
+                <Link href={`/reviews/letter/${year}`}>
+                  <span>{t('mobile.reviews.letter.of', { year })}</span>
+                  <Icon name="forward" />
+                </Link>
+              </li>
+            ))}
+          </ul>
+        )}
+      </section>
+      <Kept
+        title={t('mobile.reviews.promise.mine')}
+        none={t('mobile.reviews.promise.none')}
+        rows={kept('promise').filter(({ steps, openedOn }) => steps.length > 0 || openedOn >= thisYear())}
+      >
+        <Link href="/services/promise/apply" className="button outline small">
+          {t('mobile.reviews.promise.add')}
+        </Link>
+        <Link href="/reviews/promises" className="button outline small">
+          {t('mobile.reviews.promise.branch')}
+        </Link>
+      </Kept>
+      <Kept title={t('mobile.reviews.rectify.mine')} none={t('mobile.reviews.rectify.noneMine')} rows={kept('rectification')}>
+        <Link href="/reviews/rectifications" className="button outline small">
+          {t('mobile.reviews.rectify.title')}
+        </Link>
+      </Kept>
+      <Talks life={life} />
+      {birthday !== null && !soon && <Birthday birthday={birthday} soon={soon} />}
+    </>
+  )
+}
+
+interface KeptProps {
+  title: string
+  /** Said where there is nothing yet. */
+  none: string
+  rows: readonly CaseRow[]
+  /** What else can be done there. */
+  children: ReactNode
+}
+
+/** What I promised or am to put right. */
+function Kept({ title, none, rows, children }: KeptProps) {
+  return (
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      {rows.length === 0 ? <p className="nothing">{none}</p> : <CaseRows rows={rows} />}
+      <div className="acts">{children}</div>
+    </section>
+  )
+}
+
+/** Four steps, each with its state in words; only what can be done now is a link. */
+function Steps({ review }: { review: NonNullable<Life['review']> }) {
+  const t = useT()
+  const { state, mine, cast, destroyed, assessment } = review
+  const mayAssess = review.may.includes('assess')
+  const steps = [
+    {
+      key: 'assess',
+      done: assessment !== '',
+      note: t(assessment !== '' ? 'mobile.reviews.step.assessed' : mayAssess ? 'mobile.reviews.step.assess' : 'mobile.reviews.step.over'),
+      href: mayAssess ? '/reviews/assessment' : undefined,
+    },
+    {
+      key: 'cast',
+      done: cast,
+      note: t(
+        cast
+          ? 'mobile.reviews.step.inBox'
+          : destroyed
+            ? 'mobile.reviews.step.destroyed'
+            : state === 'PREPARING'
+              ? 'mobile.reviews.step.notYet'
+              : state === 'RATING'
+                ? 'mobile.reviews.step.cast'
+                : 'mobile.reviews.step.over',
+      ),
+      href: review.may.includes('cast') ? '/reviews/ballot' : undefined,
+    },
+    {
+      key: 'opinion',
+      done: false,
+      note: t(state === 'OPINION' ? 'mobile.reviews.step.writing' : 'mobile.reviews.step.later'),
+      href: undefined,
+    },
+    { key: 'letter', done: false, note: t('mobile.reviews.step.letter'), href: undefined },
+  ] as const
+  if (!mine) return <p className="nothing">{t('mobile.reviews.notMine')}</p>
+  return (
+    <ol className="card review-steps">
+      {steps.map(({ key, done, note, href }) => (
+        <li key={key} data-done={done ? '' : undefined} data-now={href === undefined || done ? undefined : ''}>
+          <div>
+            <b>{t(`mobile.reviews.step.names.${key}`)}</b>
+            <small>{note}</small>
+          </div>
+          {href !== undefined && (
+            <Link href={href} className={done ? 'button outline small' : 'button small'}>
+              {t(done ? 'mobile.reviews.step.change' : 'mobile.reviews.step.do')}
+              <span className="unseen"> {t(`mobile.reviews.step.names.${key}`)}</span>
+            </Link>
+          )}
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+function Talks({ life: { talks, branch } }: { life: Life }) {
+  const t = useT()
+  const language = useLanguage()
+  const own = useSession().me.member?.memberId
+  const [adding, setAdding] = useState(false)
+  return (
+    <section aria-labelledby="talks">
+      <h2 id="talks">{t('mobile.reviews.talk.mine')}</h2>
+      {talks.length === 0 ? (
+        <p className="nothing">{t('mobile.reviews.talk.none')}</p>
+      ) : (
+        <ul className="rows card">
+          {talks.map((talk) => (
+            <li key={talk.id}>
+              <div>
+                <span>{talk.memberId === own ? talk.otherName : talk.name}</span>
+                <b>{showShortDay(talk.day, language)}</b>
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+      <button type="button" className="button outline small wide" onClick={() => setAdding(true)}>
+        {t('mobile.reviews.talk.add')}
+      </button>
+      <p className="note">{t('mobile.reviews.talk.kept')}</p>
+      {adding && <NoteTalk people={branch.filter(({ memberId }) => memberId !== own)} onClose={() => setAdding(false)} />}
+    </section>
+  )
+}

@@ -1,0 +1,69 @@
+/** 谈心谈话: who talked with whom, and on which day. There is no field for what was said. */
+import { useState } from 'react'
+import { putMyTalk, putTalk } from '#contract/party-life/talks'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { today } from '../../ui/days.ts'
+import { Field } from '../../ui/Field.tsx'
+import { FormSheet } from '../../ui/FormSheet.tsx'
+import { People } from '../../ui/People.tsx'
+import type { Life } from './life.ts'
+
+interface NoteTalkProps {
+  /** Who may have talked. */
+  people: Life['branch']
+  /** Two others of this branch talked; without it somebody talked with me. */
+  organisationId?: string
+  onClose: () => void
+}
+
+export function NoteTalk({ people, organisationId, onClose }: NoteTalkProps) {
+  const t = useT()
+  const [mine, theirs] = [useAction(putMyTalk), useAction(putTalk)]
+  const { busy, problem } = organisationId === undefined ? mine : theirs
+  const [talkId] = useState(newId)
+  const [talk, setTalk] = useState({ day: today(), memberId: '', otherMemberId: '' })
+  const asked = organisationId === undefined ? (['otherMemberId'] as const) : (['memberId', 'otherMemberId'] as const)
+  const { day, otherMemberId } = talk
+  return (
+    <FormSheet
+      title={t('mobile.reviews.talk.add')}
+      act={t('mobile.reviews.save')}
+      ready={day !== '' && asked.every((which) => talk[which] !== '')}
+      busy={busy}
+      problem={problem}
+      fields={['body.memberId', 'body.otherMemberId', 'body.day']}
+      onSend={() =>
+        organisationId === undefined
+          ? mine.run({ params: { talkId }, body: { day, otherMemberId } })
+          : theirs.run({ params: { organisationId, talkId }, body: talk })
+      }
+      onClose={onClose}
+    >
+      {asked.map((which) => (
+        <Field
+          key={which}
+          label={t(organisationId === undefined ? 'mobile.reviews.talk.with' : `mobile.reviews.talk.${which}`)}
+          wrong={problem?.of(`body.${which}`)}
+        >
+          {(attributes) => (
+            <People
+              {...attributes}
+              none={t('mobile.reviews.choose')}
+              people={people}
+              value={talk[which]}
+              onChange={(memberId) => setTalk({ ...talk, [which]: memberId })}
+            />
+          )}
+        </Field>
+      ))}
+      <Field label={t('mobile.reviews.talk.day')} wrong={problem?.of('body.day')}>
+        {(attributes) => (
+          <input {...attributes} type="date" max={today()} value={day} onChange={({ target }) => setTalk({ ...talk, day: target.value })} />
+        )}
+      </Field>
+      <p className="note">{t('mobile.reviews.talk.kept')}</p>
+    </FormSheet>
+  )
+}

@@ -1,0 +1,18 @@
+/** What these pages read and name alike. */
+import type { z } from 'zod'
+import type { MyLife } from '#contract/party-life/anniversaries'
+import { listReviews, type Review as ReviewShape } from '#contract/party-life/reviews'
+import { useOperation } from '../../../shared/query.ts'
+import type { Post } from '../../../shared/session.tsx'
+import { may } from '../meetings/meeting/gathering.ts'
+import { thisYear } from '../../ui/days.ts'
+
+export type Life = z.output<typeof MyLife>
+export type Review = z.output<typeof ReviewShape>
+
+/** The year a branch is at: that of the review which is not closed yet, often last year's, or this one. */
+export function useReviewYear(post: Post | null) {
+  const all = useOperation(listReviews, { params: { organisationId: post?.organisationId ?? '' } }, { enabled: may(post, 'write:review') })
+  const year = all.data?.items.find(({ state }) => state !== 'CLOSED')?.year ?? thisYear()
+  return { all, year, begun: all.data?.items.some((one) => one.year === year) ?? false }
+}

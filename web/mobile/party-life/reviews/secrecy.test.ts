@@ -1,0 +1,27 @@
+/** A sealed ballot as whoever stands between phone and box sees it. Seen to fail: a branch of 500 could not vote, its ballots were longer than the box takes. */
+import { exportJWK, generateKeyPair } from 'jose'
+import { expect, test } from 'vitest'
+import { putBallot } from '#contract/party-life/ballots'
+import { grades } from '#contract/party-life/reviews'
+import { ballotOf } from './ownLine.ts'
+import { sealBallot } from './secrecy.ts'
+
+const people = Array.from({ length: 500 }, (_, n) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`)
+
+test('every ballot of a branch has one length, also of the largest, whatever is on it', async () => {
+  const { publicKey } = await generateKeyPair('ECDH-ES', { extractable: true })
+  const { x = '', y = '' } = await exportJWK(publicKey)
+  const [self = '', ...others] = people
+  const token = { input: 'A'.repeat(43), output: 'A'.repeat(43) }
+  const lengths = new Set<number>()
+  for (const grade of [...grades, null]) {
+    const rows = ballotOf(
+      others.map((memberId) => ({ memberId, grade })),
+      self,
+    )
+    const sealed = await sealBallot(rows, people.length, { x, y })
+    expect(putBallot.body?.safeParse({ token, sealed }).success, String(grade)).toBe(true)
+    lengths.add(sealed.length)
+  }
+  expect(lengths.size).toBe(1)
+})

@@ -1,0 +1,91 @@
+/** Questions: mine with their answers, and for secretary and recorder those of the branch, to be answered. */
+import type { z } from 'zod'
+import { answerQuestion, listMyQuestions, listQuestions, type Question as QuestionShape } from '#contract/party-life/study'
+import { showMoment } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAnswers } from '../../../shared/questions.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { may } from '../meetings/meeting/gathering.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Fields } from '../../ui/Fields.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { Ask } from './Ask.tsx'
+import './study.css'
+
+type Question = z.output<typeof QuestionShape>
+
+export function Questions() {
+  const t = useT()
+  const { post } = useSession()
+  const office = may(post, 'answer:study')
+  const organisationId = post?.organisationId ?? ''
+  const branch = useOperation(listQuestions, { params: { organisationId }, query: { limit: 100 } }, { enabled: office })
+  const mine = useOperation(listMyQuestions, {}, { enabled: !office })
+  return (
+    <Page title={t(office ? 'mobile.study.branchQuestions' : 'mobile.study.questions')} back="/study">
+      <Asked asked={office ? branch : mine}>
+        {({ items }) => (
+          <>
+            {items.length === 0 && <Empty text={t(office ? 'mobile.study.noBranchQuestions' : 'mobile.study.noQuestions')} />}
+            {items.map((question) => (
+              <Card key={question.id} question={question} answerAt={office ? organisationId : undefined} />
+            ))}
+          </>
+        )}
+      </Asked>
+      <Ask packId={null} />
+    </Page>
+  )
+}
+
+function Card({ question, answerAt }: { question: Question; answerAt: string | undefined }) {
+  const t = useT()
+  const language = useLanguage()
+  return (
+    <article className="card">
+      {question.about !== '' && <p className="quiet">{t('mobile.study.about', { title: question.about })}</p>}
+      <p className="lead">{question.text}</p>
+      <p className="quiet">
+        {question.byName} · {showMoment(question.askedAt, language)}
+      </p>
+      {question.answeredAt !== null && (
+        <>
+          <p className="prose">{question.answer}</p>
+          <p className="quiet">
+            {t('mobile.study.answeredBy', { name: question.answeredBy })} · {showMoment(question.answeredAt, language)}
+          </p>
+        </>
+      )}
+      {question.answeredAt === null && answerAt === undefined && <p className="wait">{t('mobile.study.waitsForAnswer')}</p>}
+      {question.answeredAt === null && answerAt !== undefined && <Answer questionId={question.id} organisationId={answerAt} />}
+    </article>
+  )
+}
+
+function Answer({ questionId, organisationId }: { questionId: string; organisationId: string }) {
+  const t = useT()
+  const answering = useAction(answerQuestion)
+  const answers = useAnswers({ text: '' })
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        // Shown beside the button.
+        answering.run({ params: { organisationId, questionId }, body: answers.value }).catch(() => {})
+      }}
+    >
+      <Fields
+        {...answers}
+        wrong={(name) => answering.problem?.of(`body.${name}`)}
+        asks={{ text: { type: 'text', label: t('mobile.study.answer'), longest: 2000, lines: 2 } }}
+      />
+      <Wrong problem={answering.problem} except={['body.text']} />
+      <button type="submit" className="button small" disabled={answering.busy || answers.value.text.trim() === ''}>
+        {t('mobile.study.sendAnswer')}
+      </button>
+    </form>
+  )
+}

@@ -1,0 +1,133 @@
+/** 双人办理 on the phone: what waits for my word, and what became of what I asked for, which I may take back while it waits. */
+import { type FormEvent, useState } from 'react'
+import type { z } from 'zod'
+import {
+  type Agreement as AgreementShape,
+  agreementStates,
+  decideAgreement,
+  listAgreements,
+  withdrawAgreement,
+} from '#contract/portal/agreements'
+import { showDay, showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
+import { Failed, Loading } from '../../../../shared/states.tsx'
+import { Field } from '../../../ui/Field.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Sheet } from '../../../ui/Sheet.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+
+type Agreement = z.output<typeof AgreementShape>
+
+export function Agreements() {
+  const t = useT()
+  const asked = useOperation(listAgreements, {})
+  return (
+    <Page title={t('shared.agreements.title')} back="/">
+      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {asked.data !== undefined && (
+        <>
+          <section aria-labelledby="others">
+            <h2 id="others">{t('shared.agreements.others')}</h2>
+            {asked.data.others.length === 0 && <p className="nothing">{t('shared.agreements.othersNone')}</p>}
+            {asked.data.others.map((one) => (
+              <Waiting key={one.id} asked={one} />
+            ))}
+          </section>
+          {asked.data.mine.length > 0 && (
+            <section aria-labelledby="own">
+              <h2 id="own">{t('shared.agreements.mine')}</h2>
+              {asked.data.mine.map((one) => (
+                <Own key={one.id} asked={one} />
+              ))}
+            </section>
+          )}
+        </>
+      )}
+    </Page>
+  )
+}
+
+function About({ asked: { about, byName, madeAt, goodUntil, state } }: { asked: Agreement }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  return (
+    <>
+      <h3>{say(about)}</h3>
+      <p className="quiet">
+        {t('shared.agreements.by', { name: byName, time: showMoment(madeAt, language) })}
+        {state === 'ASKED' && <> · {t('shared.agreements.until', { day: showDay(goodUntil, language) })}</>}
+      </p>
+    </>
+  )
+}
+
+function Waiting({ asked }: { asked: Agreement }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(decideAgreement)
+  const [refusing, setRefusing] = useState(false)
+  const [reason, setReason] = useState('')
+  const decide = (agreed: boolean) => void run({ params: { agreementId: asked.id }, body: { agreed, reason } }).catch(() => {})
+  function refuse(event: FormEvent) {
+    event.preventDefault()
+    decide(false)
+  }
+  return (
+    <article className="card">
+      <About asked={asked} />
+      {!refusing && <Wrong problem={problem} />}
+      <div className="card-acts">
+        <button type="button" className="button small" disabled={busy} onClick={() => decide(true)}>
+          {t('shared.agreements.agree')}
+        </button>
+        <button type="button" className="text" disabled={busy} onClick={() => setRefusing(true)}>
+          {t('shared.agreements.refuse')}
+        </button>
+      </div>
+      {refusing && (
+        <Sheet title={t('shared.agreements.refuse')} onClose={() => setRefusing(false)}>
+          <form noValidate onSubmit={refuse}>
+            <Field label={t('shared.agreements.why')} wrong={problem?.of('body.reason')}>
+              {(attributes) => (
+                <textarea {...attributes} rows={3} maxLength={200} value={reason} onChange={(event) => setReason(event.target.value)} />
+              )}
+            </Field>
+            <Wrong problem={problem} except={['body.reason']} />
+            <button type="submit" className="button wide" disabled={busy}>
+              {t('shared.agreements.refuse')}
+            </button>
+          </form>
+        </Sheet>
+      )}
+    </article>
+  )
+}
+
+function Own({ asked }: { asked: Agreement }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(withdrawAgreement)
+  const { id, state, reason, decidedByName } = asked
+  return (
+    <article className="card">
+      <About asked={asked} />
+      <p>
+        {t(agreementStates.words[state])}
+        {reason !== '' && <> · {t('shared.agreements.decided', { name: decidedByName, reason })}</>}
+      </p>
+      <Wrong problem={problem} />
+      {state === 'ASKED' && (
+        <div className="card-acts">
+          <button
+            type="button"
+            className="button outline small"
+            disabled={busy}
+            onClick={() => void run({ params: { agreementId: id } }).catch(() => {})}
+          >
+            {t('shared.agreements.withdraw')}
+          </button>
+        </div>
+      )}
+    </article>
+  )
+}

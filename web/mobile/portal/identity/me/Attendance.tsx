@@ -1,0 +1,73 @@
+/** 我的到会: year by year, what was held, and what is on record about me. Numbers, no ranking. */
+import { useState } from 'react'
+import { Link } from 'wouter'
+import { listMyGatherings, segmentKinds } from '#contract/party-life/meetings'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
+import { Mine } from '../../../party-life/meetings/meeting/Mine.tsx'
+import { showShortDay, thisYear } from '../../../ui/days.ts'
+import { Page } from '../../../ui/Page.tsx'
+import { YearChoice } from '../../../ui/YearChoice.tsx'
+import { type Held, heldOf, presentAt } from './held.ts'
+
+export function Attendance() {
+  const t = useT()
+  const language = useLanguage()
+  const asked = useOperation(listMyGatherings, { query: { limit: 200 } })
+  const held = asked.data === undefined ? [] : heldOf(asked.data)
+  const years = [...new Set([thisYear(), ...held.map(({ heldOn }) => heldOn.slice(0, 4))])]
+  const [year, setYear] = useState(years[0] ?? '')
+  const rows = held.filter(({ heldOn }) => heldOn.startsWith(year))
+  const counted = rows.filter((row) => row.asked)
+  const count = (test: (row: Held) => boolean) => counted.filter(test).length
+  const line = (row: Held) => (
+    <>
+      <span>
+        {row.title}
+        <small>
+          {[showShortDay(row.heldOn, language), row.kinds.map((kind) => t(segmentKinds.words[kind])).join(' + '), row.hostName]
+            .filter((part) => part !== '')
+            .join(' · ')}
+        </small>
+      </span>
+      <b>
+        <Mine my={{ ...row.my, confirmedBy: null }} />
+      </b>
+    </>
+  )
+  return (
+    <Page title={t('mobile.attendance.title')} back="/me">
+      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {asked.data !== undefined && (
+        <>
+          {years.length > 1 && <YearChoice year={year} years={years} onChange={setYear} />}
+          <section className="card totals" aria-label={t('mobile.attendance.totals', { year })}>
+            <p>
+              {t('mobile.roll.expected')} <b>{counted.length}</b> {t('mobile.attendance.times')}
+            </p>
+            <p>
+              {t('mobile.roll.present')} <b>{presentAt(counted)}</b> {t('mobile.attendance.times')}
+            </p>
+            <p className="quiet">
+              {t('mobile.attendance.rest', {
+                online: count(({ my }) => my.state === 'PRESENT_ONLINE'),
+                leave: count(({ my }) => my.state === 'LEAVE'),
+                absent: count(({ my }) => my.state === 'ABSENT' || my.state === 'EXPECTED'),
+              })}
+            </p>
+          </section>
+          {rows.length === 0 ? (
+            <Empty text={t('mobile.attendance.empty')} />
+          ) : (
+            <ul className="rows card">
+              {rows.map((row) => (
+                <li key={row.id}>{row.place === null ? <div>{line(row)}</div> : <Link href={row.place}>{line(row)}</Link>}</li>
+              ))}
+            </ul>
+          )}
+        </>
+      )}
+    </Page>
+  )
+}

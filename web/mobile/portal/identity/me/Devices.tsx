@@ -1,0 +1,59 @@
+/** Devices I am signed in on; one that is not mine is signed out with one tap. */
+import { listSessions, revokeSession } from '#contract/portal/identity'
+import { call } from '../../../../shared/client.ts'
+import { showDay, showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useAction, useOperation, useWork } from '../../../../shared/query.ts'
+import { Failed, Loading } from '../../../../shared/states.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+
+export function Devices() {
+  const t = useT()
+  const language = useLanguage()
+  const asked = useOperation(listSessions, {})
+  const { run, busy, problem } = useAction(revokeSession)
+  const others = (asked.data?.items ?? []).filter(({ current }) => !current).map(({ id }) => id)
+  const all = useWork(async (ids: string[]) => {
+    for (const sessionId of ids) await call(revokeSession, { params: { sessionId } })
+  })
+  return (
+    <Page title={t('mobile.devices.title')} back="/me">
+      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      <Wrong problem={problem ?? all.problem} />
+      {asked.data !== undefined && (
+        <ul className="rows card">
+          {asked.data.items.map((session) => (
+            <li key={session.id}>
+              <div>
+                <span>
+                  {session.deviceName === '' ? t('mobile.devices.unnamed') : session.deviceName}
+                  <small>
+                    {t('mobile.devices.seen', { since: showMoment(session.createdAt, language), time: showDay(session.usedOn, language) })}
+                  </small>
+                </span>
+                {session.current ? (
+                  <small>{t('mobile.devices.current')}</small>
+                ) : (
+                  <button
+                    type="button"
+                    className="text"
+                    disabled={busy}
+                    onClick={() => void run({ params: { sessionId: session.id } }).catch(() => {})}
+                  >
+                    {t('mobile.devices.revoke')}
+                  </button>
+                )}
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+      {others.length > 1 && (
+        <button type="button" className="button outline wide" disabled={all.busy} onClick={() => void all.run(others).catch(() => {})}>
+          {t('mobile.devices.revokeAll')}
+        </button>
+      )}
+    </Page>
+  )
+}

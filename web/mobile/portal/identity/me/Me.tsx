@@ -1,0 +1,95 @@
+/** 我: three groups of pages, the one switch that must be found at once, and the way out. */
+import { Redirect, useLocation } from 'wouter'
+import { roles } from '#contract/roles'
+import { setLanguage, useLanguage, useT } from '../../../../shared/i18n.ts'
+import { chooseElder, chooseTheme, useElder, useThemeChoice } from '../../../../shared/appearance.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Choice } from '../../../ui/Choice.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Rows } from '../../../ui/Rows.tsx'
+import { Switch } from '../../../ui/Switch.tsx'
+import { groups, placesFor } from '../../../routes.ts'
+
+export function Me() {
+  const t = useT()
+  const elder = useElder()
+  const session = useSession()
+  const { me, post, signOut } = session
+  const [, navigate] = useLocation()
+  return (
+    <Page title={me.name}>
+      <p className="post-line">
+        {post === null
+          ? (me.member?.organisationName ?? t('mobile.home.noPost'))
+          : t('mobile.home.postName', { organisation: post.organisationName, role: t(roles[post.role]) })}
+      </p>
+      <section className="card switches">
+        <Switch name={t('mobile.me.elder')} hint={t('mobile.me.elderHint')} on={elder} onChange={chooseElder} />
+      </section>
+      <Rows
+        rows={groups.map((group) => ({
+          href: `/me/${group}`,
+          name: t(`mobile.me.group.${group}`),
+          note: placesFor(session, group)
+            .slice(0, 3)
+            .map(({ name }) => t(name))
+            .join(t('mobile.me.and')),
+        }))}
+      />
+      <button
+        type="button"
+        className="button outline wide"
+        onClick={() => {
+          // Whoever signs in next begins with what is urgent.
+          navigate('/')
+          signOut()
+        }}
+      >
+        {t('mobile.me.signOut')}
+      </button>
+    </Page>
+  )
+}
+
+/** One group of 我. */
+export function MyGroup({ name }: { name: string }) {
+  const t = useT()
+  const session = useSession()
+  const group = groups.find((each) => each === name)
+  if (group === undefined) return <Redirect to="/me" replace />
+  return (
+    <Page title={t(`mobile.me.group.${group}`)} back="/me">
+      <Rows rows={placesFor(session, group).map(({ href, name: words }) => ({ href, name: t(words) }))} />
+      {group === 'looks' && <Looks />}
+    </Page>
+  )
+}
+
+function Looks() {
+  const t = useT()
+  const language = useLanguage()
+  const theme = useThemeChoice()
+  return (
+    <section className="card switches">
+      <Choice
+        label={t('mobile.me.theme')}
+        value={theme}
+        options={[
+          { value: 'system', name: t('mobile.me.system') },
+          { value: 'light', name: t('mobile.me.light') },
+          { value: 'dark', name: t('mobile.me.dark') },
+        ]}
+        onChange={chooseTheme}
+      />
+      <Choice
+        label={t('mobile.me.language')}
+        value={language}
+        options={[
+          { value: 'zh', name: '中文' },
+          { value: 'en', name: 'English' },
+        ]}
+        onChange={(to) => void setLanguage(to)}
+      />
+    </section>
+  )
+}

@@ -1,0 +1,79 @@
+/** Another number to sign in with: proved by a code sent to it. */
+import { type FormEvent, useState } from 'react'
+import { changePhone, requestNewPhone } from '#contract/portal/identity'
+import { phoneIn } from '../../../../shared/digits.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { Field } from '../../../ui/Field.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+
+export function NewPhone() {
+  const t = useT()
+  const asking = useAction(requestNewPhone)
+  const changing = useAction(changePhone)
+  const [phone, setPhone] = useState('')
+  const [code, setCode] = useState('')
+  const [sent, setSent] = useState<string>()
+  const [done, setDone] = useState(false)
+  const problem = changing.problem ?? asking.problem
+
+  async function submit(event: FormEvent) {
+    event.preventDefault()
+    changing.reset()
+    if (sent === undefined) {
+      const { demoCode } = await asking.run({ body: { phone } })
+      setSent(t(demoCode === undefined ? 'mobile.newPhone.sent' : 'shared.signIn.demoCode', { code: demoCode ?? '' }))
+      setCode(demoCode ?? '')
+      return
+    }
+    await changing.run({ body: { phone, code } })
+    setDone(true)
+  }
+
+  return (
+    <Page title={t('mobile.newPhone.title')} back="/me">
+      {done ? (
+        <p className="card" role="status">
+          {t('mobile.newPhone.done')}
+        </p>
+      ) : (
+        <form className="card" onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
+          <Field label={t('mobile.newPhone.phone')} hint={t('mobile.newPhone.hint')} wrong={problem?.of('body.phone')}>
+            {(attributes) => (
+              <input
+                {...attributes}
+                type="tel"
+                inputMode="numeric"
+                autoComplete="tel"
+                value={phone}
+                onChange={(event) => {
+                  setPhone(phoneIn(event.target.value))
+                  setSent(undefined)
+                }}
+              />
+            )}
+          </Field>
+          {sent !== undefined && (
+            <Field label={t('shared.signIn.code')} hint={sent} wrong={problem?.of('body.code')}>
+              {(attributes) => (
+                <input
+                  {...attributes}
+                  inputMode="numeric"
+                  autoComplete="one-time-code"
+                  maxLength={10}
+                  value={code}
+                  onChange={(event) => setCode(event.target.value)}
+                />
+              )}
+            </Field>
+          )}
+          <Wrong problem={problem} except={['body.phone', 'body.code']} />
+          <button type="submit" className="button wide" disabled={asking.busy || changing.busy}>
+            {t(sent === undefined ? 'shared.signIn.ask' : 'mobile.newPhone.save')}
+          </button>
+        </form>
+      )}
+    </Page>
+  )
+}

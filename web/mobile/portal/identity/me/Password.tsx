@@ -1,0 +1,74 @@
+/** My password: set, changed or removed, with the same proof as on the console. Nobody needs one. */
+import { type FormEvent, useState } from 'react'
+import { removePassword, setPassword } from '#contract/portal/identity'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAction } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Field } from '../../../ui/Field.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+
+export function Password() {
+  const t = useT()
+  const { me } = useSession()
+  const [password, setNew] = useState('')
+  const [shown, setShown] = useState(false)
+  const [done, setDone] = useState<'saved' | 'removed'>()
+  const setting = useAction(setPassword)
+  const removing = useAction(removePassword)
+
+  async function save(event: FormEvent) {
+    event.preventDefault()
+    setDone(undefined)
+    await setting.run({ body: { password } })
+    setNew('')
+    setDone('saved')
+  }
+
+  async function remove() {
+    setDone(undefined)
+    await removing.run({})
+    setDone('removed')
+  }
+
+  return (
+    <Page title={t('shared.signIn.password')} back="/me">
+      {done !== undefined && (
+        <p className="card ok-edge" role="status">
+          {t(`shared.password.${done}`)}
+        </p>
+      )}
+      <form className="card" onSubmit={(event) => void save(event).catch(() => {})} noValidate>
+        <Field label={t('shared.password.new')} hint={t('shared.password.newHint')} wrong={setting.problem?.of('body.password')}>
+          {(attributes) => (
+            <input
+              {...attributes}
+              type={shown ? 'text' : 'password'}
+              autoComplete="new-password"
+              autoCapitalize="off"
+              maxLength={200}
+              value={password}
+              onChange={(event) => setNew(event.target.value)}
+            />
+          )}
+        </Field>
+        <label className="tick">
+          <input type="checkbox" checked={shown} onChange={(event) => setShown(event.target.checked)} />
+          <span>{t('shared.password.show')}</span>
+        </label>
+        <Wrong problem={setting.problem ?? removing.problem} except={['body.password']} />
+        <button type="submit" className="button wide" disabled={setting.busy || password.length < 10}>
+          {t('shared.password.save')}
+        </button>
+      </form>
+      {me.hasPassword && (
+        <section className="card">
+          <p>{t('shared.password.has')}</p>
+          <button type="button" className="button outline wide" disabled={removing.busy} onClick={() => void remove().catch(() => {})}>
+            {t('shared.password.remove')}
+          </button>
+        </section>
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,75 @@
+/** Whom to ring: those expected soon whom neither the app nor a text message reaches. A list; there is nothing to tick. */
+import { listToRing } from '#contract/party-life/duties'
+import { showMoment } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { usePhoneOf } from '../../../../shared/directory/members/phoneOf.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
+import { may } from '../../../party-life/meetings/meeting/gathering.ts'
+import { Page } from '../../../ui/Page.tsx'
+import { Wrong } from '../../../ui/Wrong.tsx'
+
+export function Ring() {
+  const t = useT()
+  const language = useLanguage()
+  const { post } = useSession()
+  const organisationId = post?.organisationId ?? ''
+  const asked = useOperation(listToRing, { params: { organisationId } }, { enabled: may(post, 'write:gathering') })
+  return (
+    <Page title={t('mobile.ring.title')} back="/notices">
+      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {asked.data?.items.length === 0 && <Empty text={t('mobile.ring.empty')} />}
+      {asked.data !== undefined && asked.data.items.length > 0 && <p className="note">{t('mobile.ring.hint')}</p>}
+      {asked.data?.items.map(({ id, review, title: of, plannedStart, place, calledOff, people }) => {
+        const title = review === null ? of : t('mobile.ring.review', { year: review })
+        return (
+          <section key={id} aria-labelledby={id}>
+            <h2 id={id}>{title}</h2>
+            <p>
+              {plannedStart === null
+                ? t('mobile.ring.rate')
+                : calledOff
+                  ? t('mobile.ring.calledOff', { time: showMoment(plannedStart, language) })
+                  : t('mobile.ring.say', {
+                      time: showMoment(plannedStart, language),
+                      place: place === '' ? t('mobile.ring.noPlace') : place,
+                    })}
+            </p>
+            <ul className="rows card">
+              {people.map(({ memberId, name }) => (
+                <li key={memberId}>
+                  <div>
+                    <span>{name}</span>
+                    {may(post, 'reveal:member') && <PhoneNumber organisationId={organisationId} memberId={memberId} title={title} />}
+                  </div>
+                </li>
+              ))}
+            </ul>
+          </section>
+        )
+      })}
+    </Page>
+  )
+}
+
+export function PhoneNumber({ organisationId, memberId, title }: { organisationId: string; memberId: string; title: string }) {
+  const t = useT()
+  const { phone, look, busy, problem } = usePhoneOf(organisationId, memberId, t('mobile.ring.purpose', { title }))
+  if (phone === null) return <small>{t('mobile.ring.noNumber')}</small>
+  if (phone !== undefined) {
+    return (
+      <a className="button small" href={`tel:${phone}`}>
+        {phone}
+      </a>
+    )
+  }
+  return (
+    <>
+      <button type="button" className="text" disabled={busy} onClick={look}>
+        {t('mobile.ring.number')}
+      </button>
+      <Wrong problem={problem} />
+    </>
+  )
+}

@@ -1,0 +1,61 @@
+/**
+ * Whatever a phone can write down has a name and a page on which it is done again.
+ * Was: a refused act was a card with “understood” on it, without its name, and what had been written was gone.
+ */
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { operations } from '#contract'
+import zh from '../../../shared/i18n/zh/mobile.json'
+import type { Waiting } from '../../../shared/offline/exchange.ts'
+import { covers, holdsWords, pageOf } from './kinds.ts'
+import { wordsIn } from './wordsIn.ts'
+
+/** Done at a desk, which has no outbox. */
+const atADesk = ['floating.putRegistration', 'floating.takeStep']
+const kinds = operations.filter(({ id, offline }) => offline === true && covers({ id }) && !atADesk.includes(id)).map(({ id }) => id)
+
+const act = (operation: string, body: object = { procedure: ':code' }): Waiting => ({
+  id: '',
+  operation,
+  params: { organisationId: 'o', gatheringId: 'g', caseId: ':caseId', sessionId: ':sessionId' },
+  body,
+  postId: null,
+  seq: 1,
+  deviceAt: '2026-12-20T11:30:00Z',
+  offsetMs: null,
+})
+
+describe('an act that was refused', () => {
+  test.each(kinds)('%s has a name and leads to its page', (kind) => {
+    expect(zh.sync.act).toHaveProperty(kind.split('.')[1] ?? '')
+    const [page = ''] = pageOf(act(kind)).replace('/o/g', '/:organisationId/:gatheringId').split('?')
+    const app = readFileSync(new URL('../../Mobile.tsx', import.meta.url), 'utf8')
+    const suffix = page.replace('/meetings/:organisationId/:gatheringId', '')
+    const isPage = app.includes(`path="${page}"`) || app.includes(`'${suffix}':`) || page.startsWith('/floating')
+    expect(isPage, page).toBe(true)
+  })
+
+  test('whose operation takes words gives them back', () => {
+    const takesWords = operations.filter(
+      ({ id, body }) => kinds.includes(id) && /"(text|note|minutes|title|brought)"/.test(JSON.stringify(shapeOf(body))),
+    )
+    expect(takesWords.length).toBeGreaterThan(5)
+    expect(takesWords.map(({ id }) => id).filter((id) => !holdsWords(act(id)))).toEqual([])
+  })
+
+  test('a new plan is planned again, a known one is changed', () => {
+    expect(pageOf(act('meetings.putGathering'))).toBe('/meetings/plan?again=g')
+    expect(pageOf(act('meetings.putGathering', { version: 3 }))).toBe('/meetings/o/g/edit')
+  })
+
+  test('shows what was written and nothing else', () => {
+    const agenda = [{ id: '01990000-0000-7000-8000-000000000001', title: '修水渠', note: '' }]
+    expect(wordsIn({ agenda, mode: 'ONSITE', outOn: '2026-12-20', at: '2026-12-20T11:30:00Z', minutes: '先修上段' })).toEqual([
+      '修水渠',
+      '先修上段',
+    ])
+  })
+})
+
+/** The names of the fields of a body. */
+const shapeOf = (body: unknown): string[] => Object.keys((body as { shape?: object } | undefined)?.shape ?? {})

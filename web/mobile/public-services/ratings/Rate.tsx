@@ -1,0 +1,176 @@
+/** 好差评 on the phone: by the link of a text message, without an account, and under one's own case. One tap and a button are enough. */
+import { useState } from 'react'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { getMyRating, getRating, isBad, putMyRating, putRating, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
+import { listMySavings } from '#contract/public-services/savings'
+import { call } from '../../../shared/client.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useElder } from '../../../shared/appearance.ts'
+import { useOperation, useWork } from '../../../shared/query.ts'
+import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-services/ratings/translations.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Chips } from '../../ui/Chips.tsx'
+import { Choice } from '../../ui/Choice.tsx'
+import { Fields } from '../../ui/Fields.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { ReadAloud } from '../../ui/ReadAloud.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+
+type Rating = ReturnsOf<typeof getRating>
+type Given = BodyOf<typeof putRating>
+
+export function RateByLink({ caseId }: { caseId: string }) {
+  const t = useT()
+  const held = { params: { caseId }, secret: window.location.hash.slice(1) }
+  const asked = useOperation(getRating, held, { enabled: held.secret !== '' })
+  return (
+    <Page title={t('ratings.title')} back="/">
+      {held.secret === '' || (asked.error !== null && [400, 404].includes(asked.error.status)) ? (
+        <p className="card">{t('ratings.gone')}</p>
+      ) : (
+        <Asked asked={asked}>{(rating) => <Stands rating={rating} send={(body) => call(putRating, { ...held, body })} />}</Asked>
+      )}
+    </Page>
+  )
+}
+
+/** Under a case that has ended. Without a network nothing stands here. */
+export function RateOwn({ caseId }: { caseId: string }) {
+  const t = useT()
+  const [isWanted, setWanted] = useState(false)
+  const params = { caseId }
+  const rating = useOperation(getMyRating, { params }).data
+  const isShown = rating !== undefined && rating.state !== 'NONE' && rating.state !== 'OVER'
+  return (
+    <>
+      {rating?.state === 'OPEN' && !isWanted ? (
+        <button type="button" className="button outline wide" onClick={() => setWanted(true)}>
+          {t('ratings.title')}
+        </button>
+      ) : (
+        isShown && <Stands rating={rating} send={(body) => call(putMyRating, { params, body })} />
+      )}
+      <Saved caseId={caseId} />
+    </>
+  )
+}
+
+interface StandsProps {
+  rating: Rating
+  send: (given: Given) => Promise<unknown>
+}
+
+function Stands({ rating, send }: StandsProps) {
+  const t = useT()
+  const language = useLanguage()
+  const { state, order } = rating
+  if (state === 'OPEN') return <Form rating={rating} send={send} />
+  return (
+    <section className="card stands" role="status">
+      <h2>{order === null ? t(`ratings.state.${state}`) : t('ratings.order.title', { stands: t(order.stateWords) })}</h2>
+      {order === null && <p>{t(`ratings.next.${state}`)}</p>}
+      {order?.due && <p>{t('ratings.order.with', { office: order.office, day: showDay(order.due, language) })}</p>}
+      {order?.answer && (
+        <>
+          <p className="prose">{order.answer}</p>
+          <p className="note">{t('ratings.order.by', { office: order.office })}</p>
+        </>
+      )}
+    </section>
+  )
+}
+
+function Form({ rating: { words, until, offices, canRing }, send }: StandsProps) {
+  const t = useT()
+  const elder = useElder()
+  const language = useLanguage()
+  const [level, setLevel] = useState<Given['level'] | ''>('')
+  const [reasons, setReasons] = useState<Given['reasons']>([])
+  const [more, setMore] = useState({ words: '', officeId: offices[0]?.id ?? '', mayRing: false })
+  const sending = useWork(send)
+  const bad = isBad(level)
+  const question = t('ratings.asked', { what: t(words) })
+  const free = t('ratings.free', { day: showDay(until ?? '', language) })
+  return (
+    <form
+      className="card rating-more"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (level !== '') sending.run({ level, reasons, ...(bad ? more : { words: '', mayRing: false }) }).catch(() => {})
+      }}
+    >
+      <div className="rating-levels">
+        <Choice
+          label={question}
+          value={level}
+          options={ratingLevels.map((value) => ({ value, name: t(ratingLevels.words[value]) }))}
+          onChange={(next) => {
+            // What was praised is not what is faulted.
+            if (isBad(next) !== bad) setReasons([])
+            setLevel(next)
+          }}
+        />
+      </div>
+      {level !== '' && (
+        <div className="field">
+          <p aria-hidden>{t(bad ? 'ratings.whatBad' : 'ratings.whatGood')}</p>
+          <Chips
+            quiet
+            label={t(bad ? 'ratings.whatBad' : 'ratings.whatGood')}
+            chosen={reasons}
+            options={ratingReasons.map((value) => ({ value, name: t(ratingReasons.words[value]) }))}
+            onChange={setReasons}
+          />
+        </div>
+      )}
+      {bad && (
+        <Fields
+          asks={{
+            words: { type: 'text', label: t('ratings.words'), hint: t('ratings.wordsRead'), lines: 3, longest: 500, dictated: true },
+            officeId: offices.length > 1 && {
+              type: 'one of',
+              label: t('ratings.office'),
+              options: offices.map(({ id }) => id),
+              nameOf: (chosen) => offices.find(({ id }) => id === chosen)?.name ?? '',
+            },
+            mayRing: canRing && { type: 'yes/no', label: t('ratings.mayRing') },
+          }}
+          value={more}
+          change={(part) => setMore({ ...more, ...part })}
+        />
+      )}
+      <p className="note">{bad ? t(more.mayRing ? 'ratings.known' : 'ratings.unknown') : free}</p>
+      <Wrong problem={sending.problem} />
+      {level !== '' && (
+        <button type="submit" className="button wide" disabled={sending.busy}>
+          {t('ratings.send')}
+        </button>
+      )}
+      {elder && <ReadAloud text={[question, ...ratingLevels.map((each) => t(ratingLevels.words[each])), free].join('\n')} />}
+    </form>
+  )
+}
+
+function Saved({ caseId }: { caseId: string }) {
+  const t = useT()
+  const lines = useOperation(listMySavings, { params: { caseId } }).data?.items ?? []
+  const fen = lines.reduce((sum, line) => sum + line.fen, 0)
+  if (fen === 0) return null
+  return (
+    <details className="rating-saved">
+      <summary>{t('ratings.saved.own', { amount: inYuan(fen) })}</summary>
+      <div className="card">
+        {lines.map((line) => (
+          <p key={line.id}>
+            {lines.length > 1 && `${t(line.words)}: `}
+            {arithmeticOf(line)} = {inYuan(line.fen)}
+          </p>
+        ))}
+        <p className="note">
+          {t('ratings.saved.ownMeans', { confidence: [...new Set(lines.map(({ cost }) => confidenceOf(cost)))].join(' · ') })}
+        </p>
+      </div>
+    </details>
+  )
+}

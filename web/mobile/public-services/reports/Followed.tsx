@@ -1,0 +1,277 @@
+/** My report: who has it until when, before and after, and my last word. */
+import { useEffect, useState } from 'react'
+import { useLocation } from 'wouter'
+import { numberInParts } from '#contract/core/cases'
+import type { BodyIn, ReturnsOf } from '#contract/operation'
+import {
+  answerReport,
+  followReport,
+  getFollowedFile,
+  replaceReportSecret,
+  satisfaction,
+  withdrawReport,
+} from '#contract/public-services/reports'
+import { aboutPerson } from '#procedures/reports'
+import { call, callForFile } from '../../../shared/client.ts'
+import { CodePicture } from '../../../shared/CodePicture.tsx'
+import { newId } from '../../../shared/device.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useElder } from '../../../shared/appearance.ts'
+import { platformOrigin } from '../../../shared/origin.ts'
+import { useOperation, useSending, useWork } from '../../../shared/query.ts'
+import { nameOf } from '../../../shared/public-services/reports/marks.ts'
+import { BeforeAfter, LastSaid, Line } from '../../../shared/public-services/reports/Story.tsx'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Fields } from '../../ui/Fields.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { ReadAloud } from '../../ui/ReadAloud.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { Sure } from '../../ui/Sure.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { Photos } from './Photos.tsx'
+import { drop, newSecret, put, type Shot, type Token, usePocket, withFiles } from './reportStore.ts'
+
+type Report = ReturnsOf<typeof followReport>
+type Word = BodyIn<typeof answerReport>
+
+export const useFollowed = ({ id, secret }: Token, options: { enabled?: boolean }) =>
+  useOperation(followReport, { params: { tokenId: id }, secret }, options)
+
+/** What the phone knows of a report without asking. */
+export const asItStands = (token: Token, { id, category, stateWords, steps }: Report): Token => ({
+  ...token,
+  caseId: id,
+  category,
+  stands: stateWords,
+  yours: steps.includes('confirm'),
+})
+
+function Further() {
+  const t = useT()
+  return (
+    <Rows
+      rows={[
+        { href: '/snap', name: t('reports.another') },
+        { href: '/nearby', name: t('reports.near.both') },
+      ]}
+    />
+  )
+}
+
+/** @param title keys of its words */
+export function Said({ title, text }: { title: string; text: string }) {
+  const t = useT()
+  return (
+    <Page title={t('reports.title')} back="/">
+      <section className="card stands" role="status">
+        <h2>{t(title)}</h2>
+        <p>{t(text)}</p>
+      </section>
+      <Further />
+    </Page>
+  )
+}
+
+export function Followed({ token }: { token: Token }) {
+  const t = useT()
+  const [, navigate] = useLocation()
+  const asked = useFollowed(token, {})
+  const { data: report, refetch } = asked
+  const gone = asked.error?.code === 'NOT_FOUND'
+  useEffect(() => {
+    if (gone && token.next !== undefined) void put({ ...token, secret: token.next, next: undefined })
+    const looking = gone ? undefined : setInterval(() => void (document.hidden || refetch({ cancelRefetch: false })), 5000)
+    return () => clearInterval(looking)
+  }, [gone, token, refetch])
+  useEffect(() => {
+    if (report === undefined) return
+    // Kept here, the secret leaves the address.
+    if (window.location.hash !== '') window.history.replaceState(null, '', window.location.pathname)
+    void put({ ...asItStands(token, report), read: report.line.length, ended: !report.isOpen })
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- once for each answer
+  }, [report])
+  function forget(outcome = '') {
+    navigate(`/nearby${outcome}`, { replace: true })
+    void drop(token.id)
+  }
+  return (
+    <Page
+      title={report === undefined ? t('reports.title') : report.category === aboutPerson ? t('reports.person') : nameOf(report.category)}
+      back="/nearby"
+    >
+      {gone ? (
+        <section className="card">
+          <p>{t('reports.link.gone')}</p>
+          {window.location.hash === '' && (
+            <button type="button" className="text more" onClick={() => forget()}>
+              {t('reports.link.forget')}
+            </button>
+          )}
+        </section>
+      ) : (
+        <Asked asked={asked}>
+          {(shown) => (
+            <>
+              <Stands token={token} report={shown} />
+              <Keeping token={token} report={shown} onForget={forget} />
+            </>
+          )}
+        </Asked>
+      )}
+      <Further />
+    </Page>
+  )
+}
+
+function Stands({ token, report }: { token: Token; report: Report }) {
+  const t = useT()
+  const elder = useElder()
+  const [step, setStep] = useState<Word['step']>()
+  const { stateWords, now, late, phone, joined, others, said, unsealed } = report
+  const fetch = (fileId: string) => callForFile(getFollowedFile, { params: { tokenId: token.id, fileId }, secret: token.secret })
+  return (
+    <>
+      <section className="card stands" aria-live="polite">
+        <h2>{t(stateWords)}</h2>
+        <LastSaid story={report} />
+        <BeforeAfter story={report} fetch={fetch} />
+        {now !== null && <p>{t(now)}</p>}
+        {late && <p className="late">{t('reports.lateTold')}</p>}
+        <div className="acts">
+          {report.steps.map((one) => (
+            <button
+              key={one}
+              type="button"
+              className={one === 'apart' ? 'text quiet' : 'button outline'}
+              onClick={() => setStep(one as Word['step'])}
+            >
+              {t(`reports.word.${one}`)}
+            </button>
+          ))}
+        </div>
+        {phone !== '' && now !== null && <a href={`tel:${phone}`}>{t('reports.ring', { phone })}</a>}
+        {!report.isOpen && <p className="note">{t('reports.recourse')}</p>}
+        {elder && <ReadAloud text={[stateWords, said?.note, now].flatMap((part) => (part ? t(part) : [])).join('\n')} />}
+      </section>
+      {unsealed.map((one) => (
+        <p key={one.on + one.purpose} className="card wait-edge">
+          {t('reports.unsealed', one)}
+        </p>
+      ))}
+      <section className="card">
+        {report.what !== '' && <p className="prose">{report.what}</p>}
+        <p className="note">
+          {[
+            report.areaName,
+            report.address,
+            others > 0 && t('reports.others', { n: others }),
+            joined && t(report.steps.includes('apart') ? 'reports.merged' : 'reports.joined'),
+          ]
+            .filter(Boolean)
+            .join(' · ')}
+        </p>
+        <Line story={report} fetch={fetch} />
+      </section>
+      {step !== undefined && <LastWord token={token} step={step} onClose={() => setStep(undefined)} />}
+    </>
+  )
+}
+
+function LastWord({ token: { id, secret }, step, onClose }: { token: Token; step: Word['step']; onClose: () => void }) {
+  const t = useT()
+  const [entryId] = useState(newId)
+  const [said, setSaid] = useState<Pick<Word, 'verdict' | 'note'>>({})
+  const [photos, setPhotos] = useState<Shot[]>([])
+  const sending = useWork(() =>
+    withFiles(photos, (fileIds) => call(answerReport, { params: { tokenId: id, entryId }, secret, body: { step, ...said, fileIds } })),
+  )
+  const busy = useSending()
+  const isSolved = step === 'confirm'
+  return (
+    <Sure
+      title={t(`reports.word.${step}`)}
+      act={t('reports.send')}
+      back={t('reports.notNow')}
+      busy={busy}
+      problem={sending.problem}
+      onClose={onClose}
+      onAct={() => void sending.run(undefined).then(onClose, () => {})}
+    >
+      <p className="note">{t(`reports.follows.${step}`)}</p>
+      <Fields
+        asks={{
+          verdict: isSolved && {
+            type: 'one of',
+            spread: true,
+            label: t('reports.verdict.asked'),
+            options: satisfaction,
+          },
+          note: step !== 'apart' && {
+            type: 'text',
+            label: t(isSolved ? 'reports.verdict.why' : 'reports.stillWrong'),
+            lines: 2,
+            longest: 1000,
+          },
+        }}
+        value={said}
+        change={(part) => setSaid({ ...said, ...part })}
+      />
+      {!isSolved && step !== 'apart' && <Photos photos={photos} onChange={setPhotos} />}
+    </Sure>
+  )
+}
+
+/** The link that opens it elsewhere, and the ways to be rid of it. */
+function Keeping({ token, report, onForget }: { token: Token; report: Report; onForget: (outcome?: string) => void }) {
+  const t = useT()
+  const [asking, setAsking] = useState<'withdraw' | 'forget'>()
+  const { fleeting } = usePocket()
+  const warning = token.helped === true ? 'helped' : fleeting ? 'fleeting' : report.category === aboutPerson ? 'shared' : undefined
+  const held = { params: { tokenId: token.id }, secret: token.secret }
+  const withdrawing = useWork(async () => onForget(`?withdrawn=${(await call(withdrawReport, held)).erased ? 'erased' : 'kept'}`))
+  const replacing = useWork(async () => {
+    const secret = token.next ?? newSecret()
+    await put({ ...token, next: secret })
+    await call(replaceReportSecret, { ...held, body: { secret } })
+    await put({ ...token, secret, next: undefined })
+  })
+  const link = `${platformOrigin()}/snap/${token.id}#${token.secret}`
+  return (
+    <>
+      <details className="report-form" open={warning !== undefined}>
+        <summary>{t('reports.link.title')}</summary>
+        <div className="card">
+          <p>{t(`reports.link.${warning ?? 'about'}`)}</p>
+          <CodePicture text={link} label={t('reports.link.title')} />
+          <p className="note prose feed-address">{link}</p>
+          <button type="button" className="text" disabled={replacing.busy} onClick={() => void replacing.run(undefined).catch(() => {})}>
+            {t('reports.link.replace')}
+          </button>
+          <button type="button" className="text" onClick={() => setAsking('forget')}>
+            {t('reports.link.forget')}
+          </button>
+          <Wrong problem={replacing.problem} />
+        </div>
+      </details>
+      <div className="apart">
+        <span className="note">{numberInParts(report.number)}</span>
+        <button type="button" className="text quiet" onClick={() => setAsking('withdraw')}>
+          {t(report.isOpen ? 'reports.link.withdraw' : 'reports.link.erase')}
+        </button>
+      </div>
+      {asking !== undefined && (
+        <Sure
+          title={t(`reports.link.${asking}`)}
+          act={t(`reports.link.${asking}`)}
+          back={t('reports.notNow')}
+          busy={withdrawing.busy}
+          problem={withdrawing.problem}
+          onClose={() => setAsking(undefined)}
+          onAct={() => (asking === 'forget' ? onForget() : void withdrawing.run(undefined).catch(() => {}))}
+        >
+          <p>{t(`reports.follows.${asking}`)}</p>
+        </Sure>
+      )}
+    </>
+  )
+}

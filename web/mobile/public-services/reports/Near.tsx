@@ -1,0 +1,197 @@
+/** 身边: what I have reported, what others have in my neighbourhood and what became of it, its topics and projects, and who looks after its grids. */
+import { useEffect, useState } from 'react'
+import { useLocation, useSearch } from 'wouter'
+import type { z } from 'zod'
+import { listOpenEntries } from '#contract/directory/registers'
+import { getPublicPhoto, joinReport, listPublicReports, type PublicReport } from '#contract/public-services/reports'
+import { listShown } from '#contract/core/publicCases'
+import { metresBetween, type Spot } from '#procedures'
+import { addressOf, call } from '../../../shared/client.ts'
+import { showDay } from '../../../shared/dates.ts'
+import { keep, kept } from '../../../shared/device.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { MapView } from '../../../shared/directory/maps/MapView.tsx'
+import { useOperation, usePages, useWork } from '../../../shared/query.ts'
+import { marksOf, nameOf, toneOf } from '../../../shared/public-services/reports/marks.ts'
+import { SnapButton } from '../../home/SnapButton.tsx'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { Switch } from '../../ui/Switch.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { Mine } from './Mine.tsx'
+import { type Draft, keepPlace, newSecret, put, reporterOf, timelessId, tokenOf, usePocket, usualPlace } from './reportStore.ts'
+import { Where } from './Where.tsx'
+
+/** @param back absent where it is a tab */
+export function Near({ back }: { back?: string }) {
+  const t = useT()
+  const asked = new URLSearchParams(useSearch())
+  const [code, withdrawn] = [asked.get('area'), asked.get('withdrawn')]
+  const [place, setPlace] = useState(() => (code === null ? usualPlace() : { code, name: asked.get('name') ?? '' }))
+  return (
+    <Page title={t('mobile.tabs.near')} back={back}>
+      {withdrawn !== null && (
+        <p className="card ok-edge" role="status">
+          {t(withdrawn === 'erased' ? 'reports.erased' : 'reports.notErased')}
+        </p>
+      )}
+      <SnapButton />
+      <Mine />
+      <section className="card">
+        <Where
+          place={place}
+          onChange={(next) => {
+            setPlace(next)
+            if (next !== undefined) keepPlace(next)
+          }}
+        />
+      </section>
+      {place !== undefined && <Together area={place.code} />}
+      {place !== undefined && <Neighbourhood key={place.code} area={place.code} />}
+    </Page>
+  )
+}
+
+/** What the community discusses and builds, the newest first. */
+function Together({ area }: { area: string }) {
+  const t = useT()
+  const say = useSay()
+  const asked = usePages(listShown, { query: { area, limit: 4 } })
+  const rows = (asked.data?.items ?? []).map(({ id, name, words, state }) => ({
+    href: `/news/${id}`,
+    name,
+    note: `${say(words)} · ${say(state)}`,
+  }))
+  if (rows.length === 0) return null
+  return (
+    <section aria-labelledby="together">
+      <h2 id="together">{t('reports.near.together')}</h2>
+      <Rows rows={rows} />
+      {asked.hasNextPage && (
+        <button type="button" className="text more" onClick={() => void asked.fetchNextPage()}>
+          {t('mobile.desk.more')}
+        </button>
+      )}
+    </section>
+  )
+}
+
+function Neighbourhood({ area }: { area: string }) {
+  const t = useT()
+  const asked = usePages(listPublicReports, { query: { area, limit: 30 } })
+  const first = asked.data?.pages[0]
+  const grids =
+    useOperation(listOpenEntries, { params: { register: 'grids' }, query: { of: first?.stationId } }, { enabled: first !== undefined }).data
+      ?.items ?? []
+  const [watching, setWatching] = useState(kept('neighbourhood.seen') !== null)
+  useEffect(() => {
+    if (first !== undefined) keep('neighbourhood.seen', watching ? first.items.map(({ id }) => id).join() : null)
+    if (watching) keep('reports', 'yes')
+  }, [first, watching])
+  return (
+    <Asked asked={asked}>
+      {({ items }) => (
+        <>
+          <MapView
+            label={t('reports.near.map')}
+            area={area}
+            marks={marksOf(items)}
+            onMark={(id) => document.getElementById(id)?.scrollIntoView()}
+          />
+          <p className="note">{t(items.length === 0 ? 'reports.near.none' : 'reports.near.coarse')}</p>
+          {items.map((one) => (
+            <PublicCard key={one.id} report={one} />
+          ))}
+          {asked.hasNextPage && (
+            <button type="button" className="text more" onClick={() => void asked.fetchNextPage()}>
+              {t('mobile.desk.more')}
+            </button>
+          )}
+          {grids.length > 0 && <h2>{t('reports.near.grids')}</h2>}
+          {grids.map(({ id, answers }) => {
+            const { name, worker, phone, supervision, matters } = answers as Record<string, string>
+            return (
+              <div key={id} className="card">
+                <p>
+                  <b>{name}</b> {worker} <a href={`tel:${phone}`}>{phone}</a>
+                </p>
+                <p className="note">{t('reports.near.matters', { matters, supervision })}</p>
+              </div>
+            )
+          })}
+          <section className="card">
+            <Switch name={t('reports.near.watch')} hint={t('reports.near.watchHow')} on={watching} onChange={setWatching} />
+            <a href={`/feeds/reports/${area}.rss`}>{t('reports.near.feed')}</a>
+          </section>
+        </>
+      )}
+    </Asked>
+  )
+}
+
+/** @param insteadOf a draft that need not be sent if this is the same @param from where that one is */
+export function PublicCard({
+  report,
+  insteadOf,
+  from,
+}: {
+  report: z.output<typeof PublicReport>
+  insteadOf?: Draft
+  from?: Spot | undefined
+}) {
+  const t = useT()
+  const language = useLanguage()
+  const [, navigate] = useLocation()
+  const { id: caseId, category, stateWords, summary, photoIds, areaName, unitName, madeOn, others, isOpen, state, spot } = report
+  const away = from && spot && t('reports.away', { n: Math.max(1, Math.ceil(metresBetween(from, spot) / 200)) * 200 })
+  const own = usePocket().things?.find((thing) => thing.kind === 'token' && thing.caseId === caseId)
+  const [{ id, secret }] = useState(() => insteadOf ?? { id: timelessId(), secret: newSecret() })
+  const joining = useWork(async () => {
+    await call(joinReport, { params: { caseId, tokenId: id }, body: { secret, reporter: insteadOf && reporterOf(insteadOf) } })
+    await put(tokenOf(id, secret, category))
+    if (insteadOf === undefined) navigate(`/snap/${id}`)
+  })
+  return (
+    <div id={caseId} className={`card ${toneOf(report)}-edge`}>
+      <p>
+        <b>{nameOf(category)}</b> <small>{t(stateWords)}</small>
+      </p>
+      {summary !== '' && <p className="prose">{summary}</p>}
+      {photoIds.length > 0 && (
+        <ul className="shots">
+          {photoIds.map((fileId) => (
+            <li key={fileId}>
+              <img loading="lazy" src={addressOf(getPublicPhoto, { params: { caseId, fileId } })} alt={nameOf(category)} />
+            </li>
+          ))}
+        </ul>
+      )}
+      <div className="card-acts">
+        <span className="note">
+          {[away, showDay(madeOn, language), unitName ?? areaName, others > 0 && t('reports.others', { n: others })]
+            .filter(Boolean)
+            .join(' · ')}
+        </span>
+        {own !== undefined ? (
+          <button type="button" className="text" onClick={() => navigate(`/snap/${own.id}`)}>
+            {t('reports.mine')}
+          </button>
+        ) : (
+          isOpen &&
+          !['FIXED', 'CHECK'].includes(state) && (
+            <button
+              type="button"
+              className="button outline small"
+              disabled={joining.busy}
+              onClick={() => void joining.run(undefined).catch(() => {})}
+            >
+              {t('reports.meToo')}
+            </button>
+          )
+        )}
+      </div>
+      <Wrong problem={joining.problem} />
+    </div>
+  )
+}

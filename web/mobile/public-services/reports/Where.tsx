@@ -1,0 +1,48 @@
+/** Which village or community: by its name, or tapped level by level. */
+import { type ComponentProps, useState } from 'react'
+import { useT } from '../../../shared/i18n.ts'
+import { AreaGrid } from '../../../shared/directory/maps/AreaGrid.tsx'
+import { AreaSearch, type Place } from '../../party-life/floating/AreaSearch.tsx'
+import { Sheet } from '../../ui/Sheet.tsx'
+
+export function Where({ place, onChange, onSought }: Pick<ComponentProps<typeof AreaSearch>, 'place' | 'onChange' | 'onSought'>) {
+  const t = useT()
+  const [tapping, setTapping] = useState(false)
+  const [tooWide, setTooWide] = useState(false)
+  function choose(chosen: Place | undefined) {
+    const isWide = chosen?.code.endsWith('000000') === true
+    setTooWide(isWide)
+    setTapping(false)
+    onChange(
+      isWide
+        ? undefined
+        : chosen && {
+            ...chosen,
+            name: chosen.name.split(' › ').slice(-2).join(' '),
+          },
+    )
+  }
+  return (
+    <>
+      <AreaSearch
+        exact
+        label={t('reports.where.area')}
+        hint={t('reports.where.hint')}
+        wrong={tooWide ? t('reports.where.tooWide') : undefined}
+        place={place}
+        onChange={choose}
+        onSought={onSought}
+      />
+      {place === undefined && (
+        <button type="button" className="text more" onClick={() => setTapping(true)}>
+          {t('reports.where.tap')}
+        </button>
+      )}
+      {tapping && (
+        <Sheet title={t('reports.where.area')} onClose={() => setTapping(false)}>
+          <AreaGrid onArea={choose} />
+        </Sheet>
+      )}
+    </>
+  )
+}

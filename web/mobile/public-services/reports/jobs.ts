@@ -1,0 +1,38 @@
+/** What a worker needs on the spot is fetched while there is a signal: the story of each job, and its photos. */
+import { useEffect } from 'react'
+import { getCaseFile } from '#contract/core/caseDocuments'
+import { getReport, listReports } from '#contract/public-services/dispatch'
+import { call, callForFile } from '../../../shared/client.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { drop, type Job, newThing, put, usePocket } from './reportStore.ts'
+
+const mostKept = 20
+
+export const jobId = (caseId: string): string => `job ${caseId}`
+
+/** What waits for this office, the first due first. @param organisationId absent for whoever works at none */
+export function useJobs(organisationId = '') {
+  const asked = useOperation(listReports, { params: { organisationId } }, { enabled: organisationId !== '' })
+  const { things } = usePocket()
+  const rows = things && asked.data?.items
+  useEffect(() => {
+    if (rows === undefined) return
+    const given = rows.filter(({ unitName }) => unitName !== null).slice(0, mostKept)
+    const kept = things?.filter((thing): thing is Job => thing.kind === 'job') ?? []
+    const fetchAll = async () => {
+      for (const { id, report } of kept) if (!given.some((row) => row.id === report.row.id)) await drop(id)
+      for (const { id: caseId, entries } of given) {
+        if (kept.some(({ report: { row } }) => row.id === caseId && row.entries === entries)) continue
+        const params = { organisationId, caseId }
+        const report = await call(getReport, { params })
+        const files: Job['files'] = {}
+        for (const { fileId } of report.story.before) files[fileId] = await callForFile(getCaseFile, { params: { ...params, fileId } })
+        await put({ ...newThing(jobId(caseId)), kind: 'job', report, files })
+      }
+    }
+    // Without a signal, what is here stays.
+    fetchAll().catch(() => {})
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- once for each list
+  }, [rows])
+  return asked
+}

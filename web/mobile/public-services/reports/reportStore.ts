@@ -1,0 +1,282 @@
+/**
+ * What this phone keeps of reports: drafts, what waits for a network, and the tokens of what has arrived. It belongs to no account, so it is not the outbox
+ * of one. Each thing has its ids from the start: sent twice, it is there once.
+ */
+import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import { useSyncExternalStore } from 'react'
+import { searchAreas } from '#contract/directory/areas'
+import { takeStep } from '#contract/core/cases'
+import type { getReport } from '#contract/public-services/dispatch'
+import { putFile } from '#contract/portal/files'
+import type { ReturnsOf } from '#contract/operation'
+import { putReport, putReportFile } from '#contract/public-services/reports'
+import type { Spot } from '#procedures'
+import type { Sentence } from '#rules'
+import { call, Problem } from '../../../shared/client.ts'
+import { findRegion } from '../../../shared/installation.ts'
+import { keep, kept, newId, ofAccount } from '../../../shared/device.ts'
+import { word } from '../../../shared/i18n.ts'
+import { sync } from '../../../shared/offline/offline.ts'
+import type { Place } from '../../party-life/floating/AreaSearch.tsx'
+
+export interface Shot {
+  id: string
+  blob: Blob
+  /** Where it was taken, if it said so. */
+  spot?: Spot | undefined
+}
+
+interface Held {
+  id: string
+  /** Who was signed in when it was made: nobody else is shown it. Only this phone knows. */
+  owner: string | null
+  at: string
+  /** It is to be sent; otherwise somebody is still writing. */
+  waits: boolean
+  /** Why it came back. */
+  refused?: string | undefined
+}
+
+export interface Draft extends Held {
+  kind: 'draft'
+  secret: string
+  photos: Shot[]
+  voice?: Shot | undefined
+  what: string
+  category?: string | undefined
+  /** As they were chosen; null: not the one that is proposed. */
+  place?: Place | null | undefined
+  spot?: Spot | null | undefined
+  /** What was typed to find the place, which cannot be done without a network. */
+  sought?: string | undefined
+  address: string
+  signed: 'anonymous' | 'pseudonym' | 'name'
+  name: string
+  phone: string
+  helped: boolean
+}
+
+export const workSteps = ['fix', 'tell', 'postpone', 'notOurs', 'doubt'] as const
+
+/** A worker's word on a report. Its id is that of the case. */
+export interface Fix extends Held {
+  kind: 'fix'
+  entryId: string
+  step: (typeof workSteps)[number]
+  /** Whose it is, if not theirs; by when, if not now. */
+  to: string
+  until: string
+  postId: string
+  organisationId: string
+  seen: number
+  note: string
+  photos: Shot[]
+}
+
+export interface Token extends Held {
+  kind: 'token'
+  secret: string
+  category: string
+  /** How many steps its holder has read. */
+  read: number
+  caseId?: string
+  /** A new secret of which it is not known whether it has arrived. */
+  next?: string | undefined
+  ended?: boolean
+  /** As it was read last: where it stands, and whether it waits for its holder. */
+  stands?: Sentence
+  yours?: boolean
+  helped?: boolean
+}
+
+/** A report that waits for its owner's unit, with its files. */
+export interface Job extends Held {
+  kind: 'job'
+  report: ReturnsOf<typeof getReport>
+  files: Record<string, File>
+}
+
+type Thing = Draft | Fix | Token | Job
+
+export const newThing = (id: string): Held => ({ id, owner: kept('account'), at: new Date().toISOString(), waits: false })
+const isMine = ({ owner }: Held) => owner === null || owner === kept('account')
+
+/** Says nothing of when it was made. */
+export const timelessId = (): string => `00000000-0000${newId().slice(13)}`
+export const newSecret = (): string => Array.from(crypto.getRandomValues(new Uint8Array(26)), (byte) => (byte % 32).toString(32)).join('')
+
+export const tokenOf = (id: string, secret: string, category = ''): Token => ({ ...newThing(id), kind: 'token', secret, category, read: 1 })
+
+interface Schema extends DBSchema {
+  thing: { key: string; value: Thing }
+}
+
+let last: Promise<unknown> = Promise.resolve()
+
+/** One after the other, each with a connection of its own: a phone short of memory closes those that lie open. */
+function inStore(work: (database: IDBPDatabase<Schema>) => Promise<unknown>): Promise<unknown> {
+  last = last
+    .then(async () => {
+      const database = await openDB<Schema>('yigongli.reports', 1, {
+        upgrade: (made) => void made.createObjectStore('thing', { keyPath: 'id' }),
+      })
+      return work(database).finally(() => database.close())
+    })
+    .catch(() => show({ fleeting: true, things: pocket.things ?? [] }))
+  return last
+}
+
+/** `fleeting`: the browser keeps nothing, so it is gone with the page. */
+let pocket: { things: readonly Thing[] | undefined; fleeting: boolean } = { things: undefined, fleeting: false }
+const listeners = new Set<() => void>()
+
+function show(change: Partial<typeof pocket>): void {
+  pocket = { ...pocket, ...change }
+  for (const listener of listeners) listener()
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener)
+  return () => listeners.delete(listener)
+}
+
+/** `things` is undefined until they have been read. */
+export function usePocket(): typeof pocket {
+  const { things, fleeting } = useSyncExternalStore(subscribe, () => pocket)
+  return { things: things?.filter(isMine), fleeting }
+}
+
+const replace = (id: string, by?: Thing) =>
+  show({ things: [...(pocket.things ?? []).filter((thing) => thing.id !== id), ...(by ? [by] : [])] })
+
+/** What another tab has sent meanwhile stays: its token is neither written over nor dropped as a draft. */
+function write(id: string, by?: Thing): Promise<unknown> {
+  const { kind } = by ?? pocket.things?.find((thing) => thing.id === id) ?? {}
+  replace(id, by)
+  return inStore(async (database) => {
+    const there = await database.get('thing', id)
+    if (there?.kind === 'token' && kind !== 'token') return replace(id, there)
+    await (by === undefined ? database.delete('thing', id) : database.put('thing', by))
+  })
+}
+
+export async function put(thing: Thing): Promise<void> {
+  keep('reports', 'yes')
+  await write(thing.id, thing)
+  if (!thing.waits) return
+  if ('storage' in navigator) navigator.storage.persist().catch(() => {})
+  void sendAll()
+}
+
+export const drop = (id: string): Promise<unknown> => write(id)
+
+/** A request that hangs is given up, and tried again later. */
+function patience(): AbortSignal {
+  const giving = new AbortController()
+  setTimeout(() => giving.abort(), 180_000)
+  return giving.signal
+}
+
+const arrived = new Set<string>()
+
+/** Files travel only when the platform says that it lacks them, so nothing is sent again for an answer that was lost. @throws Problem */
+export async function withFiles(shots: readonly Shot[], send: (fileIds: string[]) => Promise<unknown>): Promise<void> {
+  const fileIds = shots.map(({ id }) => id)
+  try {
+    await send(fileIds)
+  } catch (error) {
+    if ((error as Problem).code !== 'FILE_MISSING') throw error
+    for (const { id, blob } of shots.filter((shot) => !arrived.has(shot.id))) {
+      await call(putReportFile, { params: { fileId: id }, body: blob }, patience())
+      arrived.add(id)
+    }
+    for (const id of fileIds) arrived.delete(id)
+    await send(fileIds)
+  }
+}
+
+export const reporterOf = ({ signed, name, phone }: Draft) => ({ name: signed === 'name' ? name : '', phone })
+
+/** The one village or township that is called so; of several, nobody but its owner can choose. */
+async function findPlace(q = ''): Promise<Pick<Place, 'code'> | undefined> {
+  if (q.trim() === '') return undefined
+  const { items } = await call(searchAreas, { query: { q: q.trim(), within: findRegion()?.served?.code, limit: 2 } }, patience())
+  return items.length === 1 ? items[0] : undefined
+}
+
+async function sendDraft(draft: Draft): Promise<void> {
+  const { id, secret, photos, voice, what, category, spot, address, signed, name, helped } = draft
+  const place = draft.place ?? (await findPlace(draft.sought))
+  const body = {
+    secret,
+    what,
+    category,
+    areaCode: place?.code,
+    spot: spot ?? undefined,
+    address,
+    called: signed === 'pseudonym' ? name : '',
+    reporter: reporterOf(draft),
+    helped,
+  }
+  await withFiles(voice === undefined ? photos : [...photos, voice], (fileIds) =>
+    call(putReport, { params: { tokenId: id }, body: { ...body, fileIds } }, patience()),
+  )
+  await put({ ...tokenOf(id, secret, category), owner: draft.owner, helped })
+}
+
+async function sendFix({ id, entryId, owner, postId, organisationId, seen, step, note, photos, to, until }: Fix): Promise<void> {
+  if (owner !== kept('account')) return
+  const after = []
+  for (const { id: fileId, blob } of step === 'fix' ? photos : []) {
+    const { name, mediaType } = await call(
+      putFile,
+      { params: { fileId }, query: { name: word('reports.side.after') }, body: blob },
+      patience(),
+    )
+    after.push({ fileId, name, mediaType })
+  }
+  const more = { fix: { after }, tell: {}, postpone: { until }, notOurs: { to }, doubt: {} }
+  await call(
+    takeStep,
+    { params: { organisationId, caseId: id, entryId }, body: { step, answers: { note, ...more[step] }, seen } },
+    patience(),
+    { post: postId },
+  )
+  await drop(id)
+  void sync()
+}
+
+const isFinal = ({ status, code }: Problem) =>
+  status >= 400 && status < 500 && ![401, 408, 429].includes(status) && !['OFFLINE', 'QUOTA_FULL', 'FILE_MISSING'].includes(code)
+
+const onItsWay = new Set<string>()
+
+/** What is refused comes back with the reason and holds up nothing else; what did not get through is tried again. */
+async function sendAll(): Promise<void> {
+  for (const { id } of pocket.things ?? []) {
+    const thing = pocket.things?.find((each) => each.id === id)
+    if (thing?.waits !== true || thing.kind === 'token' || thing.kind === 'job' || onItsWay.has(id)) continue
+    onItsWay.add(id)
+    try {
+      await (thing.kind === 'draft' ? sendDraft(thing) : sendFix(thing))
+    } catch (error) {
+      if (error instanceof Problem && isFinal(error))
+        await put({ ...thing, waits: false, refused: error.fields[0]?.message ?? error.message })
+    }
+    onItsWay.delete(id)
+  }
+}
+
+void inStore(async (database) => {
+  const things = await database.getAll('thing')
+  show({ things })
+  // What an office was given does not outlast signing out.
+  for (const thing of things) if (thing.kind === 'job' && !isMine(thing)) void drop(thing.id)
+}).then(sendAll)
+ofAccount.add(() => show({}))
+window.addEventListener('online', () => void sendAll())
+setInterval(() => void sendAll(), 20_000)
+
+/** The village or community that was chosen last. */
+export const usualPlace = (): Place | undefined => (JSON.parse(kept('neighbourhood') ?? 'null') as Place | null) ?? undefined
+export const keepPlace = (place: Place): void => keep('neighbourhood', JSON.stringify(place))

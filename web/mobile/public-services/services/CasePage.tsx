@@ -1,0 +1,206 @@
+/** One case, one's own or of the organisation one acts for: who has it now, until when, what happened, and what may be done. */
+import { lazy, Suspense, useState } from 'react'
+import { Link, Redirect, useLocation, useSearch } from 'wouter'
+import type { CaseShown } from '../../../shared/core/cases/said.ts'
+import { useGuide } from '../../../shared/core/cases/useGuide.ts'
+import { newId } from '../../../shared/device.ts'
+import { ElectionPart, ElectionStep, isElectionStep } from '../../../shared/membership/elections/late.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import type { Answers } from '#procedures'
+import { draftOf, keepDraft } from '../../../shared/offline/drafts.ts'
+import { useSync } from '../../../shared/offline/useSync.ts'
+import { InPostAt, useSession } from '../../../shared/session.tsx'
+import { Failed, Loading } from '../../../shared/states.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { PlaceLink } from '../../ui/PlaceLink.tsx'
+import { Sure } from '../../ui/Sure.tsx'
+import { pageOf } from '../../portal/sync/kinds.ts'
+import { CaseStands } from './CaseStands.tsx'
+import { StepForm } from './StepForm.tsx'
+import { useCase } from './useCase.ts'
+
+// Without a network it may not be there, and is of no use.
+const RateOwn = lazy(() =>
+  import('../ratings/Rate.tsx').then(
+    ({ RateOwn: part }) => ({ default: part }),
+    () => ({ default: () => <></> }),
+  ),
+)
+
+export function CasePage({ caseId }: { caseId: string }) {
+  const of = new URLSearchParams(useSearch()).get('of')
+  if (of === null) return <Opened caseId={caseId} of={null} />
+  return (
+    <InPostAt organisationId={of}>
+      <Opened caseId={caseId} of={of} />
+    </InPostAt>
+  )
+}
+
+function Opened({ caseId, of }: { caseId: string; of: string | null }) {
+  const t = useT()
+  const say = useSay()
+  const [, navigate] = useLocation()
+  const step = new URLSearchParams(useSearch()).get('step')
+  const { me } = useSession()
+  const here = (next?: string) => {
+    const search = new URLSearchParams({ ...(of === null ? {} : { of }), ...(next === undefined ? {} : { step: next }) }).toString()
+    return `/cases/${caseId}${search === '' ? '' : `?${search}`}`
+  }
+  const draft = `case.${caseId}.${step}`
+  const shown = useCase(caseId, of)
+  const { asked } = shown
+  const refused = useSync().told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.params['caseId'] === caseId)
+  const whole = asked.data
+  // What cannot be sent again is looked at and put away with everything else that waits on this phone.
+  const isOpen =
+    whole === undefined ||
+    whole.number === '' ||
+    whole.steps.some(({ step: one }) => one === (refused?.act.body as { step?: string } | undefined)?.step)
+  const guide = useGuide(whole)
+  const chosen = whole?.steps.find((one) => one.step === step)
+  if (of !== null && whole !== undefined && chosen !== undefined && isElectionStep(whole.procedure, chosen))
+    return (
+      <Page title={say(chosen.words)} back={here()}>
+        <Suspense fallback={<Loading />}>
+          <ElectionStep
+            organisationId={of}
+            whole={whole}
+            step={chosen}
+            PlaceLink={PlaceLink}
+            onDone={() => navigate(here(), { replace: true })}
+          />
+        </Suspense>
+      </Page>
+    )
+  if (whole !== undefined && guide !== undefined && whole.steps.some((one) => one.step === step)) {
+    return (
+      <StepForm
+        whole={whole}
+        guide={guide}
+        step={step ?? ''}
+        kept={draftOf(me.accountId, draft) as Answers | null}
+        onKeep={(answers) => keepDraft(me.accountId, draft, answers)}
+        back={here()}
+        busy={shown.busy}
+        problem={shown.problem}
+        take={shown.take}
+        onDone={() => navigate(here(), { replace: true })}
+      />
+    )
+  }
+  if (whole?.procedure === 'report' && guide !== undefined) return <Redirect to={`/reports/${caseId}?of=${of}`} replace />
+  if (whole?.procedure === 'admission') return <Redirect to={`/admissions/${caseId}?of=${of}`} replace />
+  const atOnce = {
+    ...shown,
+    // What goes wrong is said beside the button.
+    take: (one: string) => void shown.take(newId(), { step: one, answers: {}, seen: whole?.entries.length ?? 0 }).catch(() => {}),
+  }
+  // The step is gone while somebody was writing: others have taken it.
+  const unsent =
+    step === null ? [] : Object.values((draftOf(me.accountId, draft) as Answers | null) ?? {}).filter((one) => typeof one === 'string')
+  return (
+    <Page
+      title={whole === undefined ? t('mobile.services.title') : say(whole.words)}
+      back={of === null ? '/services' : '/organisation/cases'}
+    >
+      {whole !== undefined && unsent.length > 0 && (
+        <section className="card" role="alert">
+          <p>{t('mobile.services.overtaken')}</p>
+          {unsent.map((text) => (
+            <blockquote key={text}>{text}</blockquote>
+          ))}
+        </section>
+      )}
+      {refused !== undefined && (
+        <section className="card" role="alert">
+          <h2>{t('mobile.services.refused')}</h2>
+          <p>
+            {refused.receipt.problem?.fields[0]?.message ?? (refused.receipt.problem === null ? '' : say(refused.receipt.problem.title))}
+          </p>
+          <Link href={isOpen ? pageOf(refused.act) : '/sync'} className="button wide">
+            {t(isOpen ? 'mobile.sync.again' : 'mobile.duty.look')}
+          </Link>
+        </section>
+      )}
+      {whole === undefined &&
+        refused === undefined &&
+        (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {whole !== undefined && (refused === undefined || whole.number !== '') && (
+        <CaseStands
+          whole={whole}
+          guide={guide}
+          stepAt={here}
+          partAt={({ id }) => here().replace(caseId, id)}
+          atOnce={atOnce}
+          paper={shown.paper}
+          file={shown.file}
+          afterwards={
+            <Suspense>
+              {of === null && whole.procedure === 'talent' && whole.certified && whole.end === null && (
+                <Link href="/talent" className="button outline wide">
+                  {t('mobile.services.byCard')}
+                </Link>
+              )}
+              {of === null && whole.organisationId === null && whole.end !== null && <RateOwn caseId={caseId} />}
+              {of !== null && whole.procedure === 'election' && <ElectionPart organisationId={of} whole={whole} PlaceLink={PlaceLink} />}
+            </Suspense>
+          }
+        >
+          <QuietSteps whole={whole} shown={shown} stepAt={here} />
+        </CaseStands>
+      )}
+    </Page>
+  )
+}
+
+interface QuietStepsProps {
+  whole: CaseShown
+  shown: ReturnType<typeof useCase>
+  stepAt: (step: string) => string
+}
+
+/** What may be done at any time and nobody waits for. Without a form it is asked once more, since nobody can take it back. */
+function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
+  const t = useT()
+  const say = useSay()
+  const [sure, setSure] = useState<CaseShown['steps'][number]>()
+  async function act(step: string) {
+    try {
+      await shown.take(newId(), { step, answers: {}, seen: whole.entries.length })
+      setSure(undefined)
+    } catch {
+      // Said in the sheet.
+    }
+  }
+  return (
+    <>
+      {whole.steps
+        .filter(({ quiet }) => quiet)
+        .map((step) =>
+          step.form === null ? (
+            <button key={step.step} type="button" className="text more" onClick={() => setSure(step)}>
+              {say(step.words)}
+            </button>
+          ) : (
+            <Link key={step.step} href={stepAt(step.step)} className="button outline wide">
+              {say(step.words)}
+            </Link>
+          ),
+        )}
+      {sure !== undefined && (
+        <Sure
+          title={say(sure.words)}
+          act={say(sure.words)}
+          back={t('mobile.services.keep')}
+          busy={shown.busy}
+          problem={shown.problem}
+          onClose={() => setSure(undefined)}
+          onAct={() => void act(sure.step)}
+        >
+          <p>{t('mobile.services.noWayBack')}</p>
+        </Sure>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,171 @@
+/** Where a case stands, in plain words: the same for its owner and for whoever follows it by number. */
+import { listMyCases, numberInParts } from '#contract/core/cases'
+import { lazy, type ReactNode, Suspense } from 'react'
+import { Link, useSearch } from 'wouter'
+import { Attachments } from '../../../shared/core/cases/Attachments.tsx'
+import { isAboutMember } from '../../../shared/core/cases/membership.ts'
+import {
+  agreedInWords,
+  answersInWords,
+  type CaseShown,
+  complainedOf,
+  formOf,
+  type Guide,
+  whenTaken,
+} from '../../../shared/core/cases/said.ts'
+import type { Problem } from '../../../shared/client.ts'
+import { showDay, showUntil } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useElder } from '../../../shared/appearance.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useFile } from '../../../shared/download.ts'
+import { Facts } from '../../ui/Facts.tsx'
+import { ReadAloud } from '../../ui/ReadAloud.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { LastWord } from './LastWord.tsx'
+
+const CertificateCard = lazy(async () => ({ default: (await import('./CertificateCard.tsx')).CertificateCard }))
+
+interface CaseStandsProps {
+  whole: CaseShown
+  /** The questions of its forms, once they are known. */
+  guide: Guide | undefined
+  /** The address of the form of a step. */
+  stepAt: (step: string) => string
+  /** The address of a part of one thing in life. */
+  partAt: (part: { id: string; number: string }) => string
+  /** Takes a step that asks nothing; where minutes count, one press is enough. */
+  atOnce?: { take: (step: string) => void; busy: boolean; problem: Problem | null }
+  /** Fetches the paper that an entry gave. */
+  paper: (entryId: string) => Promise<File>
+  /** Fetches a file that somebody sent with an answer. */
+  file?: (fileId: string) => Promise<File>
+  /** Of the receipt, where the case is followed by it. */
+  secret?: string
+  /** Between where it stands and what happened. */
+  afterwards?: ReactNode
+  children?: ReactNode
+}
+
+export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, secret, afterwards, children }: CaseStandsProps) {
+  const t = useT()
+  const say = useSay()
+  const elder = useElder()
+  const language = useLanguage()
+  const papers = useFile(paper)
+  const { stateWords, end, waitsFor, agreed, clocks, entries, number, steps, organisationId } = whole
+  const mine = waitsFor.some(({ yours }) => yours)
+  // Whoever is further than the slowest reads first where they stand themselves.
+  const heading = say(waitsFor.find(({ yours }) => yours)?.stands ?? stateWords)
+  const waits = waitsFor
+    .toSorted((a, b) => Number(b.yours) - Number(a.yours))
+    .map(({ name, stands = stateWords, due, time, late, yours }) => {
+      const day = due === null ? '' : showUntil(due, time, language)
+      const line = yours
+        ? t(due === null ? 'mobile.services.yourTurn' : 'mobile.services.yourTurnBy', { day })
+        : t(due === null ? 'mobile.services.with' : 'mobile.services.withUntil', { name: say(name), day })
+      return { line: say(stands) === heading ? line : `${say(stands)} · ${line}`, late: late === true ? t('shared.turn.late') : '' }
+    })
+  // What an office reports for its place nobody has applied for.
+  const isApplied = organisationId === null && guide?.own !== null
+  const isOwn = !new URLSearchParams(useSearch()).has('of')
+  const mayComplain = isOwn && isApplied && number !== '' && guide?.of === 'place' && !guide.voluntary && guide.code !== 'service-complaint'
+  // The bureau reads the case that is complained of while the complaint is open; the secret of a complaint does not open it.
+  const about = secret === undefined ? complainedOf(whole) : undefined
+  const own = useOperation(listMyCases, {}, { enabled: isOwn && about !== undefined }).data?.items
+  const readsAbout = isOwn ? own?.some(({ id }) => id === about?.entryId) === true : end === null
+  // Where minutes count, or a member's lot is decided, what it is about is read at a glance.
+  const ofMember = isAboutMember(whole.procedure)
+  const facts = guide !== undefined && (agreed || ofMember || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, say) : []
+  return (
+    <>
+      <section className="card stands" aria-label={t('mobile.services.now')}>
+        <h2>{heading}</h2>
+        {waits.map(({ line, late }) => (
+          <p key={line}>
+            {line} {late !== '' && <span className="flag late">{late}</span>}
+          </p>
+        ))}
+        {whole.notice && <p className="note">{say(whole.notice)}</p>}
+        {isOwn && whole.procedure === 'transfer' && whole.state === 'ACCEPTED' && <p className="lead">{t('mobile.members.report')}</p>}
+        {isOwn && whole.procedure === 'talent' && whole.state === 'INSIDE' && <p>{t('mobile.services.judged')}</p>}
+        {facts.length > 0 && <Facts rows={facts} />}
+        {steps
+          .filter(({ quiet }) => !quiet)
+          .map(({ step, words, form }, n) => {
+            const className = mine && n === 0 ? 'button wide' : 'button outline wide'
+            // The next step comes to stand in its place: the second tap of a double tap must not take that too.
+            return form === null && atOnce !== undefined && guide?.byMinutes === true ? (
+              <button
+                key={step}
+                type="button"
+                className={className}
+                disabled={atOnce.busy}
+                onClick={({ detail }) => detail < 2 && atOnce.take(step)}
+              >
+                {say(words)}
+              </button>
+            ) : (
+              <Link key={step} href={stepAt(step)} className={className}>
+                {say(words)}
+              </Link>
+            )
+          })}
+        {atOnce !== undefined && <Wrong problem={atOnce.problem} />}
+        {clocks
+          .filter(({ due }, n) => n === 0 || due !== null)
+          .map(({ words, sentence, due }) => (
+            <details key={words.zh}>
+              <summary>{due === null ? t('mobile.services.howLong') : `${say(words)} ${showDay(due, language)}`}</summary>
+              <p className="note">{say(sentence)}</p>
+            </details>
+          ))}
+        {elder && (
+          <ReadAloud
+            text={[heading, ...waits.map(({ line, late }) => `${line}${late}`), ...facts.map((fact) => fact.join('：'))].join('\n')}
+          />
+        )}
+      </section>
+      <Suspense>{whole.certified === true && <CertificateCard whole={whole} secret={secret} paper={paper} />}</Suspense>
+      <Rows rows={(whole.parts ?? []).map((part) => ({ href: partAt(part), name: say(part.words), note: say(part.stateWords) }))} />
+      {about !== undefined && readsAbout && (
+        <Rows rows={[{ href: partAt({ id: about.entryId, number: '' }), name: t('mobile.services.complainedOf'), note: about.name }]} />
+      )}
+      {organisationId === null && !agreed && <LastWord whole={whole} guide={guide} />}
+      {end === 'refused' && isApplied && <p className="note">{t('mobile.services.remedy')}</p>}
+      {afterwards}
+      <section className="card" aria-labelledby="line">
+        <h2 id="line">{t('mobile.services.happened')}</h2>
+        <ol className="time-line follows">
+          {entries.toReversed().map(({ id, step, words, by, on, answers, form, paper: given, at }) => (
+            <li key={id}>
+              <b>{say(words)}</b>
+              <small>{[whenTaken(guide, { on, at }), say(by)].join(' · ')}</small>
+              {number !== '' && (given !== null || (step === 'open' && isApplied)) && (
+                <button type="button" className="text" disabled={papers.taking !== undefined} onClick={() => papers.take(id)}>
+                  {given === null ? t('mobile.services.receipt') : say(given)}
+                </button>
+              )}
+              {guide !== undefined && answersInWords(formOf(guide, form), answers, say).length > 0 && (
+                <details open={whole.procedure !== 'election' && (mine || !(isApplied || ofMember))}>
+                  <summary>{t('mobile.services.said')}</summary>
+                  <Facts rows={answersInWords(formOf(guide, form), answers, say)} />
+                  {file !== undefined && <Attachments answers={answers} fetch={file} />}
+                </details>
+              )}
+            </li>
+          ))}
+        </ol>
+        <Wrong problem={papers.problem} />
+      </section>
+      {number !== '' && <p className="note">{t('mobile.services.number', { number: numberInParts(number) })}</p>}
+      {children}
+      {mayComplain && (
+        <p className="note">
+          <Link href={`/services/service-complaint/apply?area=${whole.areaCode}&number=${number}`}>{t('mobile.services.complain')}</Link>
+        </p>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,84 @@
+/** The certificate of one's case: whether it is valid, its paper, and a new one for one that was lost. */
+import { useState } from 'react'
+import { certificateStates, getFollowedCertificate, getMyCertificate, reissueMyCertificate } from '#contract/core/certificates'
+import type { CaseShown } from '../../../shared/core/cases/said.ts'
+import { factsOf } from '../../../shared/core/certificates/translations.ts'
+import { newId } from '../../../shared/device.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { useFile } from '../../../shared/download.ts'
+import { Choice } from '../../ui/Choice.tsx'
+import { Facts } from '../../ui/Facts.tsx'
+import { Sure } from '../../ui/Sure.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+
+interface CertificateCardProps {
+  whole: CaseShown
+  /** Of the receipt, where the case is followed by it. */
+  secret: string | undefined
+  paper: (entryId: string) => Promise<File>
+}
+
+/** Shows nothing without a network, and to an office: the paper stands in the time line too. */
+export function CertificateCard({ whole: { id: caseId, number, personal, end }, secret, paper }: CertificateCardProps) {
+  const t = useT()
+  const language = useLanguage()
+  const own = useOperation(getMyCertificate, { params: { caseId } }, { enabled: secret === undefined })
+  const followed = useOperation(getFollowedCertificate, { params: { number }, secret: secret ?? '' }, { enabled: secret !== undefined })
+  const papers = useFile(paper)
+  const [isLost, setLost] = useState(false)
+  const certificate = (own.data ?? followed.data)?.certificate
+  if (certificate === undefined || certificate === null) return null
+  const { entryId, title, state, may } = certificate
+  return (
+    <section className="card" aria-label={t('certificates.name')}>
+      <h2>
+        {t(title)} <span className={state === 'VALID' ? 'flag' : 'flag late'}>{t(certificateStates.words[state])}</span>
+      </h2>
+      <Facts rows={factsOf(certificate, language)} />
+      {personal !== 'erased' && (
+        <button type="button" className="button wide" disabled={papers.taking !== undefined} onClick={() => papers.take(entryId)}>
+          {t(state === 'TAKEN_BACK' ? 'certificates.fetchDecision' : 'certificates.fetch')}
+        </button>
+      )}
+      <Wrong problem={papers.problem} />
+      {state === 'VALID' && <p className="note">{t('certificates.howChecked')}</p>}
+      {state === 'TAKEN_BACK' && end !== 'refused' && <p className="note">{t('certificates.remedy')}</p>}
+      {may.reissue && (
+        <button type="button" className="text" onClick={() => setLost(true)}>
+          {t('certificates.lost')}
+        </button>
+      )}
+      {isLost && <Reissue caseId={caseId} onClose={() => setLost(false)} />}
+    </section>
+  )
+}
+
+const reasons = ['LOST', 'DAMAGED', 'COPIED'] as const
+
+function Reissue({ caseId, onClose }: { caseId: string; onClose: () => void }) {
+  const t = useT()
+  const asking = useAction(reissueMyCertificate)
+  const [actId] = useState(newId)
+  const [why, setWhy] = useState<(typeof reasons)[number]>('LOST')
+  const inWords = (reason: string) => t(`certificates.reasons.${reason}`)
+  return (
+    <Sure
+      title={t('certificates.reissue')}
+      act={t('certificates.reissueSure')}
+      back={t('certificates.keep')}
+      busy={asking.busy}
+      problem={asking.problem}
+      onClose={onClose}
+      onAct={() => void asking.run({ params: { caseId, actId }, body: { reason: inWords(why) } }).then(onClose, () => {})}
+    >
+      <p>{t('certificates.reissueMeans')}</p>
+      <Choice
+        label={t('certificates.reissueWhy')}
+        value={why}
+        onChange={setWhy}
+        options={reasons.map((value) => ({ value, name: inWords(value) }))}
+      />
+    </Sure>
+  )
+}

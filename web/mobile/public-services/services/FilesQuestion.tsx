@@ -1,0 +1,52 @@
+/** Photos and papers as an answer: taken with the camera or chosen, sent at once. */
+import type { Attached } from '#procedures'
+import { useSent } from '../../../shared/core/cases/useSent.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { Wrong } from '../../ui/Wrong.tsx'
+
+interface FilesQuestionProps {
+  label: string
+  wrong: string | undefined
+  value: readonly Attached[]
+  onChange: (value: Attached[]) => void
+}
+
+export function FilesQuestion({ label, wrong, value, onChange }: FilesQuestionProps) {
+  const t = useT()
+  const { send, sending, refused } = useSent(value, onChange)
+  return (
+    <fieldset className="kinds">
+      <legend>{label}</legend>
+      <ul className="attached">
+        {value.map((file) => (
+          <li key={file.fileId} className="apart">
+            <span>{file.name}</span>
+            <button type="button" className="text" onClick={() => onChange(value.filter((one) => one !== file))}>
+              {t('mobile.services.remove')}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <label className="button outline wide file-choice">
+        <span>{sending === undefined ? t('mobile.services.addFile') : t('mobile.services.sendingFile', { name: sending.name })}</span>
+        <input
+          type="file"
+          className="unseen"
+          multiple
+          accept="image/*,video/*,audio/*,application/pdf"
+          disabled={sending !== undefined}
+          onChange={({ target }) => {
+            void send([...(target.files ?? [])])
+            target.value = ''
+          }}
+        />
+      </label>
+      {wrong !== undefined && (
+        <p className="note bad" role="alert">
+          {wrong}
+        </p>
+      )}
+      <Wrong problem={refused} />
+    </fieldset>
+  )
+}

@@ -1,0 +1,105 @@
+/** 查办件: by the number and the code on the receipt, without an account. A code in the address stands after `#` and never leaves the phone. */
+import { useState, type FormEvent } from 'react'
+import { useLocation, useSearch } from 'wouter'
+import { getFollowedPaper } from '#contract/core/caseDocuments'
+import { followCase, takeFollowedStep } from '#contract/core/cases'
+import { useGuide } from '../../../shared/core/cases/useGuide.ts'
+import { callForFile } from '../../../shared/client.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Field } from '../../ui/Field.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Wrong } from '../../ui/Wrong.tsx'
+import { CaseStands } from './CaseStands.tsx'
+import { StepForm } from './StepForm.tsx'
+
+interface Held {
+  number: string
+  secret: string
+}
+
+/** 53253026120123456.K7P29QXM4T */
+function inAddress(): Held | undefined {
+  const [, number, secret] = /^#(\d{17})\.([2-9A-Z]{10})$/.exec(window.location.hash) ?? []
+  return number === undefined || secret === undefined ? undefined : { number, secret }
+}
+
+export function Follow() {
+  const t = useT()
+  const say = useSay()
+  const [held, setHeld] = useState(inAddress)
+  const [typed, setTyped] = useState<Held>({ number: '', secret: '' })
+  const [, navigate] = useLocation()
+  const search = new URLSearchParams(useSearch())
+  const [step, part] = [search.get('step'), search.get('part')]
+  const taking = useAction(takeFollowedStep)
+  // The secret of one thing in life opens each of its parts.
+  const [number, secret] = [part ?? held?.number ?? '', held?.secret ?? '']
+  const here = part === null ? '/follow' : `/follow?part=${part}`
+  const asked = useOperation(followCase, { params: { number }, secret }, { enabled: held !== undefined })
+  const whole = asked.data
+  const guide = useGuide(whole)
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    setHeld({ number: typed.number.replaceAll(/\D/g, ''), secret: typed.secret.replaceAll(/[\s-]/g, '').toUpperCase() })
+  }
+  if (whole !== undefined && guide !== undefined && whole.steps.some((one) => one.step === step)) {
+    return (
+      <StepForm
+        whole={whole}
+        guide={guide}
+        step={step ?? ''}
+        back={here}
+        busy={taking.busy}
+        problem={taking.problem}
+        take={(entryId, body) => taking.run({ params: { number, entryId }, body, secret })}
+        onDone={() => navigate(here, { replace: true })}
+      />
+    )
+  }
+  return (
+    <Page title={whole === undefined ? t('mobile.services.follow') : say(whole.words)} back={part === null ? '/' : '/follow'}>
+      {whole === undefined ? (
+        <form className="card" onSubmit={submit} noValidate>
+          <Field label={t('mobile.services.caseNumber')} hint={t('mobile.services.onReceipt')}>
+            {(attributes) => (
+              <input
+                {...attributes}
+                inputMode="numeric"
+                autoComplete="off"
+                maxLength={24}
+                value={typed.number}
+                onChange={({ target }) => setTyped({ ...typed, number: target.value })}
+              />
+            )}
+          </Field>
+          <Field label={t('mobile.services.secret')}>
+            {(attributes) => (
+              <input
+                {...attributes}
+                autoComplete="off"
+                autoCapitalize="characters"
+                maxLength={16}
+                value={typed.secret}
+                onChange={({ target }) => setTyped({ ...typed, secret: target.value })}
+              />
+            )}
+          </Field>
+          <Wrong problem={asked.error} />
+          <button type="submit" className="button wide" disabled={typed.number === '' || typed.secret === ''}>
+            {t('mobile.services.look')}
+          </button>
+        </form>
+      ) : (
+        <CaseStands
+          whole={whole}
+          guide={guide}
+          secret={secret}
+          stepAt={(next) => `${here}${part === null ? '?' : '&'}step=${next}`}
+          partAt={(one) => `/follow?part=${one.number}`}
+          paper={(entryId) => callForFile(getFollowedPaper, { params: { number, entryId }, secret })}
+        />
+      )}
+    </Page>
+  )
+}

@@ -1,0 +1,74 @@
+/** Items of the catalogue as rows, a page at a time. */
+import { useEffect, useState } from 'react'
+import type { ReturnsOf } from '#contract/operation'
+import { listItems } from '#contract/public-services/services'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { usePages } from '../../../shared/query.ts'
+import { Failed, Loading } from '../../../shared/states.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import './translations.ts'
+
+const pageSize = 20
+const pauseMilliseconds = 250
+
+/** An example says so wherever its name stands. */
+export function useItemRow() {
+  const t = useT()
+  const say = useSay()
+  return ({ code, name, about, example }: ReturnsOf<typeof listItems>['items'][number]) => ({
+    href: `/services/${code}`,
+    name: say(name),
+    note: example ? t('items.exampleShort') : say(about),
+  })
+}
+
+/** What is typed, once the thumb has paused: a weak network is not asked at every letter. */
+function usePaused(typed: string): string {
+  const [paused, setPaused] = useState(typed)
+  useEffect(() => {
+    const timer = setTimeout(() => setPaused(typed), pauseMilliseconds)
+    return () => clearTimeout(timer)
+  }, [typed])
+  return paused
+}
+
+interface FoundItemsProps {
+  typed?: string
+  category?: string | undefined
+  /** What the phone has found by itself: it stands first, and is there without a signal. */
+  before?: readonly { href: string; name: string; note?: string | undefined }[]
+}
+
+export function FoundItems({ typed = '', category, before = [] }: FoundItemsProps) {
+  const t = useT()
+  const rowOf = useItemRow()
+  const q = usePaused(typed.trim())
+  const asked = usePages(listItems, { query: { q, category, limit: pageSize } })
+  const { data, error } = asked
+  const found = (data?.items ?? []).map(rowOf).filter(({ href }) => !before.some((row) => row.href === href))
+  const rest = (data?.pages[0]?.total ?? 0) - (data?.items.length ?? 0)
+  return (
+    <>
+      <Rows rows={[...before, ...found]} />
+      {data === undefined && !error && <Loading />}
+      {error?.code === 'OFFLINE' && <p className="nothing">{t('items.away')}</p>}
+      {error && error.code !== 'OFFLINE' && <Failed problem={error} retry={() => void asked.refetch()} />}
+      {data?.items.length === 0 && before.length === 0 && (
+        <>
+          <p className="nothing">{q === '' ? t('items.none') : t('mobile.services.notFound', { typed: q })}</p>
+          <Rows rows={[{ href: '/agencies', name: t('mobile.agencies.title') }]} />
+        </>
+      )}
+      {asked.hasNextPage && (
+        <button
+          type="button"
+          className="button outline wide"
+          disabled={asked.isFetchingNextPage}
+          onClick={() => void asked.fetchNextPage()}
+        >
+          {t('items.more', { n: rest })}
+        </button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,66 @@
+/** How something is done, before somebody begins: for whom, what is asked, who does what, how long it takes. */
+import { Link } from 'wouter'
+import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
+import { isKnown } from '#procedures'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Failed, Loading } from '../../../shared/states.tsx'
+import { addressOf } from '../../../shared/client.ts'
+import { formOf, forOneself } from '../../../shared/core/cases/said.ts'
+import { Page } from '../../ui/Page.tsx'
+
+export function Guide({ code }: { code: string }) {
+  const t = useT()
+  const say = useSay()
+  const asked = useOperation(getProcedure, { params: { code }, query: {} })
+  const { data } = asked
+  if (data === undefined) {
+    return (
+      <Page title={t('mobile.services.title')} back="/services">
+        {asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}
+      </Page>
+    )
+  }
+  const questions = Object.values(formOf(forOneself(data), data.opens)).filter((field) => !isKnown(field))
+  return (
+    <Page
+      title={say(data.words)}
+      back="/services"
+      foot={
+        <Link href={`/services/${code}/apply`} className="button wide">
+          {t('mobile.services.begin')}
+        </Link>
+      }
+    >
+      <p>{say(data.about)}</p>
+      {data.promised !== null && <p>{t('mobile.services.promised', { time: say(data.promised) })}</p>}
+      <section className="card" aria-labelledby="asked">
+        <h2 id="asked">{t('mobile.services.asked')}</h2>
+        <ol className="points">
+          {questions.map(({ words, why }) => (
+            <li key={words.zh}>
+              {say(words)}
+              {why !== undefined && <small>{say(why)}</small>}
+            </li>
+          ))}
+        </ol>
+        <p className="note">{t('mobile.services.noPapers')}</p>
+      </section>
+      <section className="card" aria-labelledby="way">
+        <h2 id="way">{t('mobile.services.way')}</h2>
+        <ol className="points">
+          {data.way.map(({ words, by }) => (
+            <li key={words.zh}>
+              {say(words)}
+              <small>{say(by)}</small>
+            </li>
+          ))}
+        </ol>
+        <p className="note">{say(data.source)}</p>
+      </section>
+      <a className="button outline wide" href={addressOf(getProcedurePaper, { params: { code } })} target="_blank" rel="noreferrer">
+        {t('mobile.services.emptyForm')}
+      </a>
+    </Page>
+  )
+}

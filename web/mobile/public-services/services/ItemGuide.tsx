@@ -1,0 +1,208 @@
+/**
+ * 办事指南 of an item or of one thing in life, for everybody, signed in or not. What somebody answers stands in the address (`situations`, `area`): so a link
+ * that is sent shows the same, and the application begins with it.
+ */
+import { useState } from 'react'
+import { Link, useSearchParams } from 'wouter'
+import type { ReturnsOf } from '#contract/operation'
+import { getItem } from '#contract/public-services/services'
+import { cited } from '#procedures/services'
+import { showDay } from '../../../shared/dates.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { Failed, Loading } from '../../../shared/states.tsx'
+import { today } from '../../ui/days.ts'
+import { Facts } from '../../ui/Facts.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { ReadAloud } from '../../ui/ReadAloud.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { answeredIn } from './answered.ts'
+import { Offices } from './Offices.tsx'
+import './translations.ts'
+
+type Item = ReturnsOf<typeof getItem>
+
+export function ItemGuide({ code }: { code: string }) {
+  const t = useT()
+  const asked = useOperation(getItem, { params: { code }, query: {} })
+  if (asked.data !== undefined) return <Shown item={asked.data} />
+  return (
+    <Page title={t('mobile.services.title')} back="/services">
+      {asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}
+    </Page>
+  )
+}
+
+function Shown({ item }: { item: Item }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const [address, setAddress] = useSearchParams()
+  const { area, situations = [] } = answeredIn(address, item.situations)
+  const withAnswers = (next: { area?: string | undefined; situations?: string[] }) => {
+    const all = { area, situations, ...next }
+    return new URLSearchParams({ situations: all.situations.join(), ...(all.area !== undefined && { area: all.area }) })
+  }
+  const answer = (next: Parameters<typeof withAnswers>[0]) => setAddress(withAnswers(next), { replace: true })
+  const mine = item.papers.filter(({ when }) => when === null || situations.includes(when))
+  const [lacking, spared] = [mine.filter((paper) => paper.spared === null), mine.filter((paper) => paper.spared !== null)]
+  const facts = useFacts(item)
+  const isOffered = item.status === 'IN_USE'
+  const warning = !isOffered ? t(`items.status.${item.status}`) : item.example ? t('items.example') : undefined
+  const toBring = lacking.length === 0 ? t('items.nothingToBring') : t('items.toBring', { count: lacking.length })
+  const marksOf = ({ original, later }: Item['papers'][number]) => [
+    ...(original ? [t('items.original')] : []),
+    ...(later ? [t('items.later')] : []),
+  ]
+  const aloud = [
+    say(item.name),
+    warning,
+    say(item.about),
+    toBring,
+    ...lacking.map((paper) => [say(paper.name), ...marksOf(paper)].join(', ')),
+    ...facts.map((fact) => fact.join(': ')),
+  ]
+  const begin = (
+    <Link href={`/services/${item.code}/apply?${withAnswers({})}`} className="button wide">
+      {t('items.begin')}
+    </Link>
+  )
+  return (
+    <Page title={say(item.name)} back="/services" foot={isOffered ? begin : undefined}>
+      <div className="guide stack">
+        {warning !== undefined && <p className="card wait-edge">{warning}</p>}
+        <p className="lead">{say(item.about)}</p>
+        {Object.keys(item.situations).length > 0 && (
+          <fieldset className="card guide-asks">
+            <legend>{t('items.situations')}</legend>
+            {Object.entries(item.situations).map(([key, words]) => (
+              <label key={key} className="tick">
+                <input
+                  type="checkbox"
+                  checked={situations.includes(key)}
+                  onChange={({ target }) =>
+                    answer({ situations: target.checked ? [...situations, key] : situations.filter((one) => one !== key) })
+                  }
+                />
+                {say(words)}
+              </label>
+            ))}
+          </fieldset>
+        )}
+        <section className="card" aria-label={t('items.papers')}>
+          <h2 className="guide-brings" aria-live="polite">
+            {toBring}
+          </h2>
+          {lacking.length > 0 && (
+            <ol className="points">
+              {lacking.map((paper) => (
+                <li key={paper.key}>
+                  {say(paper.name)}
+                  {marksOf(paper).map((mark) => (
+                    <span key={mark} className="tag">
+                      {mark}
+                    </span>
+                  ))}
+                  {paper.when !== null && (
+                    <small>{t('items.because', { situation: say(item.situations[paper.when] ?? paper.name) })}</small>
+                  )}
+                </li>
+              ))}
+            </ol>
+          )}
+          {lacking.some(({ later }) => later) && <p className="note">{t('items.laterHow')}</p>}
+          <p className="note">{t('items.noOthers')}</p>
+        </section>
+        <Points
+          title={t('items.spared')}
+          points={spared.map((paper) => [say(paper.name), paper.spared === null ? '' : say(paper.spared)])}
+        />
+        <section className="card" aria-labelledby="facts">
+          <h2 id="facts">{t('items.facts')}</h2>
+          <Facts rows={facts} />
+        </section>
+        {isOffered && <Offices code={item.code} area={area} onChoose={(chosen) => answer({ area: chosen })} />}
+        <Points title={t('items.conditions')} points={item.conditions.map(({ says, basis }) => [say(says), say(cited(basis))])} />
+        {item.parts.length > 0 && (
+          <section className="guide-asks" aria-labelledby="parts">
+            <h2 id="parts">{t('items.parts')}</h2>
+            <Rows rows={item.parts.map(({ code, name }) => ({ href: `/services/${code}`, name: say(name) }))} />
+          </section>
+        )}
+        <p className="note">{t('items.basis', { laws: item.basis.map((law) => say(cited(law))).join(' '), version: item.version })}</p>
+        <p className="note guide-paper">{t('items.printed', { day: showDay(today(), language), address: location.href })}</p>
+        <div className="guide-acts">
+          <ReadAloud text={aloud.filter(Boolean).join('\n')} />
+          <Away title={say(item.name)} />
+        </div>
+      </div>
+    </Page>
+  )
+}
+
+function useFacts({ fees, promised, statutory, links, trips, results, deliveries }: Item): [name: string, value: string][] {
+  const t = useT()
+  const say = useSay()
+  const all = (some: Item['links']) => some.map(say).join(t('items.and'))
+  const charged = fees.map(({ name, fen, basis, rates }) =>
+    t(rates === undefined ? 'items.charged' : 'items.chargedByRates', { rates, name: say(name), yuan: fen / 100, law: say(cited(basis)) }),
+  )
+  const facts: [string, string][] = [
+    [t('items.fee'), charged.join(' ') || t('items.free')],
+    [t('items.promised'), promised === null ? t('items.atOnce') : t('items.within', { time: say(promised) })],
+    [t('items.statutory'), t('items.within', { time: say(statutory) })],
+    [t('items.links'), all(links)],
+    [t('items.trips'), trips.now === 0 ? t('items.noTrip') : t('items.someTrips', { count: trips.now })],
+    [t('items.results'), all(results)],
+    [t('items.deliveries'), all(deliveries)],
+  ]
+  return facts.filter(([, value]) => value !== '')
+}
+
+function Points({ title, points }: { title: string; points: readonly (readonly [what: string, why: string])[] }) {
+  if (points.length === 0) return null
+  return (
+    <section className="card" aria-label={title}>
+      <h2>{title}</h2>
+      <ul className="points">
+        {[...new Map(points)].map(([what, why]) => (
+          <li key={what}>
+            {what}
+            <small>{why}</small>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+/** On paper, or to another app; where the phone has none to offer, the address is copied, and where it cannot copy, shown. */
+function Away({ title }: { title: string }) {
+  const t = useT()
+  const [said, setSaid] = useState('')
+  async function send() {
+    const url = location.href
+    try {
+      if (typeof navigator.share === 'function') return await navigator.share({ title, url })
+      await navigator.clipboard.writeText(url)
+      setSaid(t('items.copied'))
+    } catch (error) {
+      if ((error as Error).name !== 'AbortError') setSaid(t('items.copyYourself', { address: url }))
+    }
+  }
+  return (
+    <>
+      <div className="pair">
+        <button type="button" className="button outline" onClick={() => window.print()}>
+          {t('items.print')}
+        </button>
+        <button type="button" className="button outline" onClick={() => void send()}>
+          {t('items.send')}
+        </button>
+      </div>
+      <p className="note" role="status">
+        {said || t('items.carries')}
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,23 @@
+/** What an office said last, in full: what is missing, why something was refused, when somebody comes. */
+import { answersInWords, type CaseShown, formOf, type Guide } from '../../../shared/core/cases/said.ts'
+import { useSay } from '../../../shared/i18n.ts'
+
+export function LastWord({ whole, guide }: { whole: CaseShown; guide: Guide | undefined }) {
+  const say = useSay()
+  const last = whole.entries.at(-1)
+  if (last === undefined || guide === undefined || last.form === guide.opens) return null
+  const rows = answersInWords(formOf(guide, last.form), last.answers, say)
+  if (rows.length === 0) return null
+  return (
+    <section className="card last-word" aria-label={say(last.by)}>
+      {rows.map(([question, answer]) => (
+        <p key={question}>
+          <span className="quiet">{question}</span>
+          <br />
+          {answer}
+        </p>
+      ))}
+      <p className="note">{say(last.by)}</p>
+    </section>
+  )
+}

@@ -1,0 +1,50 @@
+/** Where and when an item is done, for whoever says where they live. Asked for by itself, since the rest of a guide may be kept on the phone. */
+import { Link } from 'wouter'
+import { getItem } from '#contract/public-services/services'
+import { useT } from '../../../shared/i18n.ts'
+import { linked } from '../../../shared/linked.tsx'
+import { useOperation } from '../../../shared/query.ts'
+import { Failed, Loading } from '../../../shared/states.tsx'
+import { AreaSearch } from '../../party-life/floating/AreaSearch.tsx'
+
+interface OfficesProps {
+  code: string
+  area: string | undefined
+  onChoose: (area: string | undefined) => void
+}
+
+export function Offices({ code, area, onChoose }: OfficesProps) {
+  const t = useT()
+  const asked = useOperation(getItem, { params: { code }, query: { area } }, { enabled: area !== undefined })
+  const offices = area === undefined ? [] : (asked.data?.offices ?? [])
+  const counters = offices.filter(({ receives }) => receives)
+  const deciding = offices.filter(({ decides }) => decides).map(({ name }) => name)
+  return (
+    <section className="card" aria-labelledby="where">
+      <h2 id="where">{t('items.where')}</h2>
+      <div className="guide-asks">
+        <AreaSearch
+          exact
+          label={t('mobile.services.place')}
+          hint={t('items.placeHint')}
+          place={area === undefined ? undefined : { code: area, name: '' }}
+          onChange={(place) => onChoose(place?.code)}
+        />
+      </div>
+      {area !== undefined &&
+        asked.data === undefined &&
+        (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {counters.length === 0 && <p>{t('items.anywhere')}</p>}
+      {counters.map(({ id, name, address, hours, phone }) => (
+        <div key={id} className="inset">
+          <Link href={`/stations/${id}`}>
+            <b>{name}</b>
+          </Link>
+          {[address, hours, phone].map((line) => line !== '' && <span key={line}>{linked(line)}</span>)}
+          {address + hours + phone === '' && <small>{t('mobile.agencies.nothingYet')}</small>}
+        </div>
+      ))}
+      {deciding.length > 0 && <p className="note">{t('items.decidedBy', { names: deciding.join(t('items.and')) })}</p>}
+    </section>
+  )
+}

@@ -1,0 +1,89 @@
+/** Cases of the organisation of one's post: all that waits for it, what waits of one kind, or one kind with everything of a year. */
+import { useState } from 'react'
+import { Link, useSearch } from 'wouter'
+import { listCases } from '#contract/core/cases'
+import { getProcedure } from '#contract/core/procedures'
+import { beginWords } from '../../../shared/core/cases/membership.ts'
+import { useBegins } from '../../../shared/core/cases/useBegins.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePages } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { Empty } from '../../../shared/states.tsx'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Choice } from '../../ui/Choice.tsx'
+import { thisYear } from '../../ui/days.ts'
+import { Page } from '../../ui/Page.tsx'
+import { CaseRows } from './CaseRows.tsx'
+import { OwnKinds } from './OwnKinds.tsx'
+
+interface OrganisationCasesProps {
+  /** One kind only. */
+  procedure?: string | undefined
+  back: string
+}
+
+export function OrganisationCases({ procedure: listed, back }: OrganisationCasesProps) {
+  // 今天 leads to those of a kind that wait.
+  const procedure = new URLSearchParams(useSearch()).get('kind') ?? listed
+  const t = useT()
+  const say = useSay()
+  const { post } = useSession()
+  const last = String(Number(thisYear()) - 1)
+  const [year, setYear] = useState(last)
+  const organisationId = post?.organisationId ?? ''
+  const guide = useOperation(getProcedure, { params: { code: procedure ?? '' }, query: {} }, { enabled: procedure !== undefined }).data
+  const begins = useBegins()
+  const filed = listed !== undefined && typeof guide?.filed === 'string'
+  const query =
+    procedure === undefined
+      ? {}
+      : { view: listed === undefined ? ('waiting' as const) : ('all' as const), procedure, ...(filed ? { filed: year } : {}) }
+  const asked = usePages(
+    listCases,
+    { params: { organisationId }, query },
+    { enabled: post !== null && (listed === undefined || guide !== undefined) },
+  )
+  return (
+    <Page
+      title={guide === undefined ? t('mobile.services.ofOrganisation') : say(guide.words)}
+      back={back}
+      foot={
+        guide !== undefined && begins(guide) ? (
+          <Link href={`/services/${guide.code}/apply?of=${organisationId}`} className="button wide">
+            {t(beginWords(guide.code) ?? 'mobile.services.add')}
+          </Link>
+        ) : undefined
+      }
+    >
+      {filed && (
+        <Choice
+          label={t('mobile.reviews.yearOf')}
+          quiet
+          value={year}
+          options={[last, thisYear()].map((value) => ({ value, name: t('mobile.reviews.year', { year: value }) }))}
+          onChange={setYear}
+        />
+      )}
+      <Asked asked={asked}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Empty text={guide === undefined || listed === undefined ? t('mobile.services.noneWaits') : say(guide.about)} />
+          ) : (
+            <CaseRows rows={items} of={organisationId} />
+          )
+        }
+      </Asked>
+      {asked.hasNextPage && (
+        <button
+          type="button"
+          className="button outline wide"
+          disabled={asked.isFetchingNextPage}
+          onClick={() => void asked.fetchNextPage()}
+        >
+          {t('mobile.services.more')}
+        </button>
+      )}
+      {procedure === undefined && <OwnKinds />}
+    </Page>
+  )
+}

@@ -1,0 +1,30 @@
+/** What the organisation or agency of one's post writes down itself, each kind with its list; for an agency also who is on duty. */
+import { listProcedures } from '#contract/core/procedures'
+import { useBegins } from '../../../shared/core/cases/useBegins.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { may } from '../../party-life/meetings/meeting/gathering.ts'
+import { Rows } from '../../ui/Rows.tsx'
+
+export function OwnKinds() {
+  const t = useT()
+  const say = useSay()
+  const { post } = useSession()
+  const begins = useBegins()
+  const all = useOperation(listProcedures, {}).data?.items ?? []
+  const atAgency = may(post, 'handle:case')
+  const kinds = all.filter((kind) => (atAgency ? kind.area === 'governance' && begins(kind) : kind.of === 'organisation'))
+  const rows = kinds.map(({ code, words, about }) => ({
+    href: `/organisation/cases/${code}`,
+    name: say(words),
+    note: atAgency ? undefined : say(about),
+  }))
+  if (!atAgency) return <Rows rows={rows} />
+  return (
+    <section aria-labelledby="duty">
+      <h2 id="duty">{t('mobile.desk.duty')}</h2>
+      <Rows rows={[...rows, { href: '/roster', name: t('mobile.desk.roster') }]} />
+    </section>
+  )
+}

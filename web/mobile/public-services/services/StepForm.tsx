@@ -1,0 +1,70 @@
+/** The form of a step in a case of one's own: answered upon what was said before, with what the office asked for above it. */
+import { useState } from 'react'
+import type { Answers } from '#procedures'
+import { answersInWords, type CaseShown, formOf, type Guide, saidBefore } from '../../../shared/core/cases/said.ts'
+import type { Problem } from '../../../shared/client.ts'
+import { newId } from '../../../shared/device.ts'
+import { useSay, useT } from '../../../shared/i18n.ts'
+import { Facts } from '../../ui/Facts.tsx'
+import { LastWord } from './LastWord.tsx'
+import { Questions } from './Questions.tsx'
+
+interface StepFormProps {
+  whole: CaseShown
+  guide: Guide
+  step: string
+  back: string
+  busy: boolean
+  problem: Problem | null
+  /** Sends it; throws when it was refused. */
+  take: (entryId: string, body: { step: string; answers: Record<string, unknown>; seen: number }) => Promise<unknown>
+  onDone: () => void
+  /** What was written here before and not sent, and where it is kept. */
+  kept?: Answers | null
+  onKeep?: (answers: Answers | null) => void
+}
+
+export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, kept, onKeep }: StepFormProps) {
+  const t = useT()
+  const say = useSay()
+  const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
+  const [answers, setAnswers] = useState<Answers>(() => kept ?? (again ? saidBefore(guide, whole.entries, form) : {}))
+  const [entryId] = useState(newId)
+  // Where it begins is settled once: it stays there while one types.
+  const [begin] = useState(Object.keys(answers).length === 0 ? undefined : ('check' as const))
+  const [opening] = whole.entries
+  return (
+    <Questions
+      guide={guide}
+      form={form}
+      back={back}
+      answers={answers}
+      onChange={(next) => {
+        setAnswers(next)
+        onKeep?.(next)
+      }}
+      begin={begin}
+      act={t('mobile.services.sendAgain')}
+      busy={busy}
+      problem={problem}
+      onSend={async (sent) => {
+        try {
+          await take(entryId, { step, answers: sent, seen: whole.entries.length })
+          onKeep?.(null)
+          onDone()
+        } catch {
+          // Said at its question.
+        }
+      }}
+    >
+      {form === null && words !== undefined && <p className="lead">{t('mobile.services.aboutTo', { step: say(words) })}</p>}
+      <LastWord whole={whole} guide={guide} />
+      {/* Whoever judges or answers reads what it is about. */}
+      {opening !== undefined && opening.form !== form && (
+        <section className="card">
+          <Facts rows={answersInWords(formOf(guide, opening.form), saidBefore(guide, whole.entries, opening.form), say)} />
+        </section>
+      )}
+    </Questions>
+  )
+}

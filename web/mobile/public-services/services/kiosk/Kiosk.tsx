@@ -1,0 +1,133 @@
+/**
+ * 自助终端: the phone's pages on a terminal for everybody, at `/kiosk/<station>`. One visit is one life of the page: nothing is written to the device (device.ts),
+ * and the session holds only with a device id that dies with the page, so even a power cut leaves nothing that opens an account.
+ */
+import { type ReactNode, useEffect, useState } from 'react'
+import { Router } from 'wouter'
+import { me, signOut } from '#contract/portal/identity'
+import { call } from '../../../../shared/client.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { openDrafts } from '../../../../shared/offline/drafts.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import '../../../../shared/public-services/stations/translations.ts'
+import { Sheet } from '../../../ui/Sheet.tsx'
+import { wayFrom } from './way.ts'
+import './kiosk.css'
+
+/** Without a touch it warns after so long, and ends so much later. WCAG 2.2.1 asks for 20 seconds to answer. */
+const idleSeconds = 120
+const warningSeconds = 30
+const patienceMilliseconds = 3000
+
+const refuse = () => void window.dispatchEvent(new Event('refused'))
+const way = wayFrom(`/stations/${window.location.pathname.split('/')[2] ?? ''}`, refuse)
+
+/** Keeps people on these pages: no files in or out, no other window or site, and nothing for the browser to fill in for the next. */
+function lock(signal: AbortSignal): void {
+  window.history.back = way.back
+  window.print = refuse
+  const onClick = (event: MouseEvent) => {
+    const pressed = event.target instanceof Element ? event.target.closest('a[href], input[type=file]') : null
+    if (pressed === null || event.defaultPrevented) return
+    event.preventDefault()
+    if (pressed.matches('a:not([download], [target])')) way.go(pressed.getAttribute('href') ?? '')
+    else refuse()
+  }
+  window.addEventListener('click', onClick, { signal })
+  for (const type of ['auxclick', 'contextmenu', 'dragstart', 'drop', 'copy', 'cut'])
+    window.addEventListener(type, (event) => event.preventDefault(), { signal })
+  window.addEventListener('focusin', ({ target }) => target instanceof HTMLInputElement && (target.autocomplete = 'off'), { signal })
+  // A page that the browser brings back from its memory is the last person's.
+  window.addEventListener('pageshow', ({ persisted }) => persisted && void end(), { signal })
+}
+
+/** Without a network the session cannot be ended there, but nobody can use it any more. */
+async function end(): Promise<void> {
+  if (document.body.hidden === true) return
+  document.body.hidden = true
+  const giveUp = new AbortController()
+  setTimeout(() => giveUp.abort(), patienceMilliseconds)
+  await call(signOut, { query: { terminal: 'shared' } }, giveUp.signal).catch(() => {})
+  window.location.replace(window.location.pathname)
+}
+
+/** Seconds until it ends, once it warns; and how to go on. Until somebody has touched it there is nothing to end. */
+function useIdle(): [left: number | undefined, goOn: () => void] {
+  const [touched, setTouched] = useState<number>()
+  const [left, setLeft] = useState<number>()
+  const warns = left !== undefined
+  useEffect(() => {
+    if (warns) return
+    const touch = () => setTouched(Date.now())
+    const types = ['pointerdown', 'keydown', 'input', 'wheel']
+    for (const type of types) window.addEventListener(type, touch, { capture: true, passive: true })
+    return () => types.forEach((type) => window.removeEventListener(type, touch, { capture: true }))
+  }, [warns])
+  useEffect(() => {
+    if (touched === undefined) return
+    // By the clock and not by counting: a terminal may have slept.
+    const timer = setInterval(() => {
+      const seconds = idleSeconds + warningSeconds - Math.floor((Date.now() - touched) / 1000)
+      if (seconds <= 0) void end()
+      else if (seconds <= warningSeconds) setLeft(seconds)
+    }, 1000)
+    return () => clearInterval(timer)
+  }, [touched])
+  function goOn() {
+    setTouched(Date.now())
+    setLeft(undefined)
+  }
+  return [left, goOn]
+}
+
+export function Kiosk({ children }: { children: ReactNode }) {
+  const t = useT()
+  const [left, goOn] = useIdle()
+  const [refused, setRefused] = useState(false)
+  const who = useOperation(me, {}, { enabled: false }).data
+  const accountId = who?.accountId
+  useEffect(() => {
+    const over = new AbortController()
+    lock(over.signal)
+    window.addEventListener('refused', () => setRefused(true), { signal: over.signal })
+    return () => over.abort()
+  }, [])
+  // What is typed lasts from one page to the next, and no longer.
+  useEffect(() => {
+    if (accountId !== undefined)
+      void openDrafts(accountId, { drafts: () => Promise.resolve(new Map()), keepDraft: () => Promise.resolve() })
+  }, [accountId])
+  const endButton = (
+    <button type="button" className="button outline" onClick={() => void end()}>
+      {t('stations.kiosk.end')}
+    </button>
+  )
+  return (
+    <div className="kiosk">
+      <nav className="kiosk-bar" aria-label={t('stations.kiosk.title')}>
+        <button type="button" className="button outline" onClick={() => way.go('/')}>
+          {t('stations.kiosk.home')}
+        </button>
+        <p>{who === undefined ? t('stations.kiosk.keepsNothing') : t('stations.kiosk.who', { name: who.name })}</p>
+        {endButton}
+      </nav>
+      <Router hook={way.hook} searchHook={way.searchHook}>
+        {children}
+      </Router>
+      {refused && (
+        <Sheet title={t('stations.kiosk.refused')} onClose={() => setRefused(false)}>
+          <p>{t('stations.kiosk.refusedNote')}</p>
+        </Sheet>
+      )}
+      {left !== undefined && (
+        <Sheet title={t('stations.kiosk.there')} onClose={goOn}>
+          <p role="timer">{t('stations.kiosk.ends', { n: left })}</p>
+          <button type="button" className="button" onClick={goOn}>
+            {t('stations.kiosk.goOn')}
+          </button>
+          {endButton}
+        </Sheet>
+      )}
+    </div>
+  )
+}

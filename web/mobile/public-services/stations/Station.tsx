@@ -1,0 +1,122 @@
+/** 服务站: when it is open, how one gets there and in, and what can be done there. For everybody, signed in or not. */
+import { roleNames } from '#contract/roles'
+import { listShown } from '#contract/core/publicCases'
+import { getCalls, getStation } from '#contract/public-services/stations'
+import { showDay } from '../../../shared/dates.ts'
+import { isKiosk } from '../../../shared/device.ts'
+import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import '../../../shared/public-services/stations/translations.ts'
+import { Asked } from '../../ui/QueryBoundary.tsx'
+import { Facts } from '../../ui/Facts.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { Apply } from '../services/Apply.tsx'
+
+export function Station({ id }: { id: string }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const asked = useOperation(getStation, { params: { stationId: id } })
+  const and = t('shared.confirmers.and')
+  return (
+    <Page title={asked.data?.name ?? t('stations.title')} {...(!isKiosk && { back: '/agencies' })}>
+      <Asked asked={asked}>
+        {({ hours, days, closed, address, way, wheelchair, phone, posts, offers, books, areaCode }) => {
+          const facts = (
+            <section className="card" aria-label={t('stations.about')}>
+              <Facts
+                rows={[
+                  [t('mobile.agencies.hours'), hours || t('stations.notSaid')],
+                  [t('stations.days'), days.map(say).join(and)],
+                  [t('mobile.agencies.address'), address],
+                  [t('stations.way'), way],
+                  [t('stations.wheelchair'), wheelchair === null ? t('stations.notSaid') : say(wheelchair)],
+                  [
+                    t('stations.posts'),
+                    posts.map(({ role, count }) => t('stations.post', { name: t(roleNames.words[role]), n: count })).join(and),
+                  ],
+                  [t('stations.offers'), offers.map(say).join(and)],
+                ]}
+              />
+              {phone !== '' && !isKiosk && (
+                <a className="button outline wide" href={`tel:${phone}`}>
+                  {t('mobile.agencies.ring', { phone })}
+                </a>
+              )}
+            </section>
+          )
+          // Whoever stands at the kiosk has found the way.
+          return (
+            <>
+              {closed !== null && (
+                <p className="card">
+                  <b>
+                    {t('stations.closed', {
+                      days: [...new Set([closed.from, closed.until])].map((day) => showDay(day, language)).join(' – '),
+                    })}
+                  </b>
+                </p>
+              )}
+              {!isKiosk && facts}
+              <Waiting id={id} />
+              <Rows
+                rows={[
+                  { href: '/items', name: t('stations.services'), note: t('stations.servicesNote') },
+                  ...(books ? [{ href: `/stations/${id}/book`, name: t('stations.book'), note: t('stations.bookNote') }] : []),
+                  ...(areaCode.endsWith('000')
+                    ? []
+                    : [{ href: '/services/home-visit', name: t('stations.visit'), note: t('stations.visitNote') }]),
+                  { href: '/follow', name: t('stations.follow'), note: t('stations.followNote') },
+                  ...(isKiosk ? [{ href: '/services', name: t('mobile.services.mine'), note: t('stations.mineNote') }] : []),
+                ]}
+              />
+              <Posted area={areaCode} />
+              {isKiosk && facts}
+            </>
+          )
+        }}
+      </Asked>
+    </Page>
+  )
+}
+
+/** Nothing while nobody is there. */
+function Waiting({ id }: { id: string }) {
+  const t = useT()
+  const { data, isError } = useOperation(getCalls, { params: { stationId: id } }, { refetchInterval: 15_000 })
+  if (data === undefined || isError || data.called.length + data.waiting.length === 0) return null
+  return (
+    <p className="card">
+      {[...data.called.map((one) => t('stations.calling', one)), t('stations.waiting', { n: data.waiting.length })].join(' · ')}
+    </p>
+  )
+}
+
+function Posted({ area }: { area: string }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const items = useOperation(listShown, { query: { postedAt: area, limit: 12 } }).data?.items ?? []
+  if (items.length === 0) return null
+  return (
+    <section aria-labelledby="posted">
+      <h2 id="posted">{t('stations.posted')}</h2>
+      <Rows
+        rows={items.map(({ id, name, column, on }) => ({ href: `/news/${id}`, name, note: `${say(column)} · ${showDay(on, language)}` }))}
+      />
+    </section>
+  )
+}
+
+/** 预约办事 from the page of a station: nobody is asked where. */
+export function Book({ id }: { id: string }) {
+  const asked = useOperation(getStation, { params: { stationId: id } })
+  return (
+    <Asked asked={asked}>
+      {({ name }) => (
+        <Apply code="appointment" from={{ href: `/stations/${id}`, name, known: { station: { entryId: id, name, organisationId: id } } }} />
+      )}
+    </Asked>
+  )
+}

@@ -1,0 +1,93 @@
+/** One's talent card: what is being done, what may be claimed and why, and what may not. */
+import { Link } from 'wouter'
+import type { ReturnsOf } from '#contract/operation'
+import { listProcedures } from '#contract/core/procedures'
+import { getMyTalentCard } from '#contract/public-services/talents'
+import { showDay } from '../../../shared/dates.ts'
+import { addWords, useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import en from '../../../shared/public-services/talents/i18n/talent.en.json'
+import zh from '../../../shared/public-services/talents/i18n/talent.zh.json'
+import { useOperation } from '../../../shared/query.ts'
+import { Failed, Loading } from '../../../shared/states.tsx'
+import { Facts } from '../../ui/Facts.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { Rows } from '../../ui/Rows.tsx'
+import { Apply } from '../services/Apply.tsx'
+
+addWords({ talent: zh }, { talent: en })
+
+type Card = NonNullable<ReturnsOf<typeof getMyTalentCard>['card']>
+
+/** @param service the one that is being claimed */
+export function Talent({ service }: { service: string | undefined }) {
+  const t = useT()
+  const say = useSay()
+  const asked = useOperation(getMyTalentCard, {})
+  const isOffered = useOperation(listProcedures, {}).data?.items.some(({ code }) => code === 'talent') !== false
+  const card = asked.data?.card
+  const chosen = card?.policies.find(({ code }) => code === service)
+  if (chosen !== undefined) {
+    const name = t('talent.promise', { name: say(chosen.words), gives: say(chosen.gives), takes: say(chosen.takes) })
+    return <Apply code="talent-service" from={{ href: '/talent', name, known: { service } }} />
+  }
+  return (
+    <Page title={t('talent.title')} back="/services">
+      {card === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {card === null &&
+        (isOffered ? (
+          <Rows rows={[{ href: '/services/talent', name: t('talent.none'), note: t('talent.how') }]} />
+        ) : (
+          <p>{t('talent.none')}</p>
+        ))}
+      {card && <Held card={card} />}
+    </Page>
+  )
+}
+
+function Held({ card: { caseId, holder, track, validUntil, policies } }: { card: Card }) {
+  const t = useT()
+  const say = useSay()
+  const language = useLanguage()
+  const open = policies.filter(({ holds, claimed }) => holds && claimed === null)
+  const closed = policies.filter(({ holds, claimed }) => !holds && claimed === null)
+  const note = validUntil === null ? undefined : t('talent.until', { day: showDay(validUntil, language) })
+  return (
+    <>
+      <Rows rows={[{ href: `/cases/${caseId}`, name: `${holder} · ${say(track)}`, note }]} />
+      {policies.map(
+        ({ code, words, claimed }) =>
+          claimed !== null && (
+            <section key={code} className="card" aria-label={say(words)}>
+              <h2>
+                {say(words)} <span className="flag">{say(claimed.stands)}</span>
+              </h2>
+              {claimed.dueOn !== null && <p>{t('talent.due', { day: showDay(claimed.dueOn, language) })}</p>}
+              {claimed.telephone !== '' && (
+                <a className="button wide" href={`tel:${claimed.telephone}`}>
+                  {t('talent.ring', claimed)}
+                </a>
+              )}
+              <Link href={`/cases/${claimed.caseId}`} className="text more">
+                {t('talent.look')}
+              </Link>
+            </section>
+          ),
+      )}
+      {open.length > 0 && <h2>{t('talent.may', { count: open.length })}</h2>}
+      <Rows
+        rows={open.map(({ code, words, why, source }) => ({
+          href: `/talent/${code}`,
+          name: source === null ? t('talent.example', { name: say(words) }) : say(words),
+          note: source === null ? say(why) : `${say(why)} ${say(source)}`,
+        }))}
+      />
+      {closed.length > 0 && (
+        <section className="card">
+          <h2>{t('talent.mayNot')}</h2>
+          <Facts rows={closed.map(({ words, why }) => [say(words), say(why)])} />
+        </section>
+      )}
+      {policies.some(({ source }) => source === null) && <p className="note">{t('talent.examples')}</p>}
+    </>
+  )
+}

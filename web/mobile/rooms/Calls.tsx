@@ -1,8 +1,0 @@
-import { useLocation } from 'wouter'
-import { Ringing } from '../../shared/room/Ringing.tsx'
-
-/** Calls that come in on the phone. */
-export function Calls() {
-  const [, go] = useLocation()
-  return <Ringing open={(href) => (href.startsWith('/console') ? location.assign(href) : go(href))} />
-}

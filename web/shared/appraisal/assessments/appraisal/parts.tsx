@@ -1,0 +1,45 @@
+/** What phone and console both show of a secretary's report; its words and styles come with it. */
+import type { z } from 'zod'
+import type { SecretaryReport } from '#contract/appraisal/appraisals'
+import { bands } from '#contract/appraisal/assessments'
+import { addWords, useT } from '../../../i18n.ts'
+import en from '../i18n/appraisal.en.json'
+import zh from '../i18n/appraisal.zh.json'
+import './appraisal.css'
+
+addWords({ appraisal: zh }, { appraisal: en })
+
+type Report = z.output<typeof SecretaryReport>
+
+export function FromRecords({ facts, open }: Pick<Report, 'facts'> & { open?: boolean }) {
+  const t = useT()
+  if (facts.length === 0) return null
+  return (
+    <details className="appraisal-facts" open={open}>
+      <summary>{t('appraisal.facts')}</summary>
+      <dl>
+        {facts.map(({ name, sentence }) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{t(sentence)}</dd>
+          </div>
+        ))}
+      </dl>
+    </details>
+  )
+}
+
+export function VotesShown({ votes }: Pick<Report, 'votes'>) {
+  const t = useT()
+  if (votes === null) return <p className="note">{t('appraisal.tooFew')}</p>
+  return (
+    <dl className="appraisal-votes" aria-label={t('appraisal.votes')}>
+      {bands.map((band) => (
+        <div key={band}>
+          <dt>{t(bands.words[band])}</dt>
+          <dd>{t('appraisal.count', { count: votes[band] })}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

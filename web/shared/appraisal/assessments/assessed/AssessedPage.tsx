@@ -1,0 +1,100 @@
+/** The page of a unit that is assessed, open all year, on the phone and on the console alike: what waits for it first, then how it stands. */
+import { assessmentStates, bands, listAssessed } from '#contract/appraisal/assessments'
+import type { ReturnsOf } from '#contract/operation'
+import { getUnitStanding, listUnitRows } from '#contract/appraisal/schemes'
+import { fullMarks, inPoints } from '#rules'
+import { useT } from '../../../i18n.ts'
+import { useOperation } from '../../../query.ts'
+import { OwnSession } from '../sessions/OwnSession.tsx'
+import { Empty, Failed, Loading } from '../../../states.tsx'
+import { OwnComments } from './Comments.tsx'
+import type { RenderCase } from './Feedback.tsx'
+import { Indicators } from './Indicator.tsx'
+import { Meter } from './Meter.tsx'
+import { OwnResult } from './OwnResult.tsx'
+import './translations.ts'
+
+/** What each section of the page is given. */
+export interface Assessed {
+  assessment: ReturnsOf<typeof listAssessed>['items'][number]
+  params: { organisationId: string; sessionId: string }
+}
+
+function Standing({ assessment: { scheme, year }, params }: Assessed) {
+  const t = useT()
+  const { data, error, refetch } = useOperation(getUnitStanding, { params })
+  if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
+  const { measured, reckoning, isFrozen, meter } = data
+  const { counted, deductions, bonus } = reckoning
+  const ofPanel = scheme.indicators.reduce((all, { kind, weight }) => all + (kind === 'RUBRIC' ? weight : 0), 0)
+  const from = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((band) => `${t(bands.words[band])} ≥ ${inPoints(scheme.bands[band])}`)
+  return (
+    <section className="card" aria-label={t('schemes.standing.title')}>
+      <h2>{t('schemes.standing.title')}</h2>
+      {counted.weight > 0 && (
+        <p className="standing-sum">
+          <b>{inPoints(counted.points)}</b> / {inPoints(counted.weight)}
+          {deductions > 0 && <span className="tag">{t('schemes.standing.less', { given: inPoints(deductions) })}</span>}
+          {bonus > 0 && <span className="tag">{t('schemes.standing.plus', { given: inPoints(bonus) })}</span>}
+        </p>
+      )}
+      <p className="quiet">
+        {t(isFrozen ? 'schemes.standing.frozen' : 'schemes.standing.live', { year })}
+        {counted.weight + ofPanel < fullMarks && t('schemes.standing.idle', { weight: inPoints(fullMarks - counted.weight - ofPanel) })}
+        {ofPanel > 0 && t('schemes.standing.panel', { weight: inPoints(ofPanel) })}
+      </p>
+      <Indicators indicators={scheme.indicators} lines={reckoning.lines} measured={measured} rows={{ operation: listUnitRows, params }} />
+      <p className="quiet">{t('schemes.standing.bands', { from: from.join(' · ') })}</p>
+      <Meter meter={meter} />
+    </section>
+  )
+}
+
+interface Props {
+  organisationId: string
+  /** The newest unless told. */
+  sessionId: string | undefined
+  onChoose: (sessionId: string) => void
+  renderCase: RenderCase
+}
+
+export function AssessedPage({ organisationId, sessionId, onChoose, renderCase }: Props) {
+  const t = useT()
+  const { data, error, refetch } = useOperation(listAssessed, { params: { organisationId } })
+  if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
+  const assessment = data.items.find((each) => each.sessionId === sessionId) ?? data.items[0]
+  if (assessment === undefined) return <Empty text={t('schemes.standing.none')} />
+  const assessed: Assessed = { assessment, params: { organisationId, sessionId: assessment.sessionId } }
+  return (
+    <div className="assessed" key={assessment.sessionId}>
+      <header>
+        {data.items.length > 1 ? (
+          <select
+            className="choice"
+            aria-label={t('schemes.standing.which')}
+            value={assessment.sessionId}
+            onChange={({ target }) => onChoose(target.value)}
+          >
+            {data.items.map((each) => (
+              <option key={each.sessionId} value={each.sessionId}>
+                {each.title}
+              </option>
+            ))}
+          </select>
+        ) : (
+          <h2>{assessment.title}</h2>
+        )}
+        <p className="quiet">
+          {assessment.organisationName} · {t(assessmentStates.words[assessment.state])}
+        </p>
+      </header>
+      {assessment.sessionState !== 'SETTLED' && <OwnSession params={assessed.params} />}
+      {assessment.sessionState === 'WAITING' && <OwnComments {...assessed} />}
+      <OwnResult {...assessed} renderCase={renderCase}>
+        <Standing {...assessed} />
+      </OwnResult>
+      {assessment.sessionState === 'SETTLED' && <OwnSession params={assessed.params} />}
+      {assessment.sessionState !== 'WAITING' && <OwnComments {...assessed} />}
+    </div>
+  )
+}

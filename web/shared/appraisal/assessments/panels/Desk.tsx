@@ -1,0 +1,158 @@
+/** 专家席: the rooms on a wall, who is late with the press that calls them, and the day. Sizes are in em, so a console and a screen show the same. */
+import { Suspense } from 'react'
+import type { z } from 'zod'
+import { sessionStates } from '#contract/appraisal/assessments'
+import { callToSession, type Desk as Shown, deskParts } from '#contract/appraisal/panels'
+import { showDayOfMonth, timeOf } from '../../../dates.ts'
+import { useLanguage } from '../../../i18n.ts'
+import { useAction } from '../../../query.ts'
+import { Room } from '../../../core/rooms/late.ts'
+import { Empty } from '../../../states.tsx'
+import { Hours, Refused } from './parts.tsx'
+import { useT } from './translations.ts'
+
+type Session = z.output<typeof Shown>['sessions'][number]
+type Params = { organisationId: string; assessmentId: string }
+
+export const deskMilliseconds = 2000
+
+const isLive = ({ state }: Session) => state === 'HOLDING' || state === 'INTERRUPTED'
+const isLate = ({ people }: Session) => people.some(({ late }) => late !== null)
+const toneOf = (session: Session) =>
+  session.state === 'INTERRUPTED' || isLate(session) ? 'late' : isLive(session) ? 'accent' : session.state === 'WAITING' ? undefined : 'ok'
+const signs = { late: '▲', accent: '●', ok: '✓' }
+
+export function Desk({ params, desk: { day, sessions, hours } }: { params: Params; desk: z.output<typeof Shown> }) {
+  const t = useT()
+  const language = useLanguage()
+  if (day === null) return <Empty text={t('panels.desk.none')} />
+  const rooms = [...new Set(sessions.map(({ room }) => room))].toSorted((a, b) => a - b)
+  const times = [...new Set(sessions.map(({ start }) => start))]
+  const late = sessions.flatMap((session) => session.people.flatMap((person) => (person.late === null ? [] : { session, person })))
+  const over = sessions.filter((each) => !isLive(each) && each.state !== 'WAITING').length
+  return (
+    <div className="desk">
+      <ul
+        className="desk-wall"
+        aria-label={t('panels.desk.rooms')}
+        style={{ gridTemplateColumns: `repeat(${Math.max(3, Math.min(6, rooms.length))}, minmax(0, 1fr))` }}
+      >
+        {rooms.map((room) => {
+          const own = sessions.filter((each) => each.room === room)
+          return (
+            <Tile key={room} params={params} room={room} session={own.findLast(isLive) ?? own.find(({ state }) => state === 'WAITING')} />
+          )
+        })}
+      </ul>
+      <section className="desk-day">
+        <h2>{t('panels.desk.day', { day: showDayOfMonth(day, language), all: sessions.length, over })}</h2>
+        <table>
+          <thead className="unseen">
+            <tr>
+              <th>{t('panels.schedule.time')}</th>
+              {rooms.map((room) => (
+                <th key={room}>{t('panels.room', { room })}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {times.map((start) => (
+              <tr key={start}>
+                <th>{timeOf(start)}</th>
+                {rooms.map((room) => {
+                  const session = sessions.find((each) => each.start === start && each.room === room)
+                  const tone = session && toneOf(session)
+                  return (
+                    <td key={room} data-tone={tone}>
+                      {tone && <i aria-hidden="true">{signs[tone]} </i>}
+                      {session?.unitName}
+                      <span className="unseen"> {session && t(sessionStates.words[session.state])}</span>
+                    </td>
+                  )
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+      <section className="desk-late">
+        <h2>{t('panels.desk.late')}</h2>
+        {late.length === 0 && <p>{t('panels.desk.nobodyLate')}</p>}
+        <ul>
+          {late.map(({ session, person }) => (
+            <li key={session.sessionId + person.id}>
+              <span>
+                {person.name}{' '}
+                <small>
+                  {t('panels.desk.lateBy', { room: session.room, part: t(deskParts.words[person.part]), minutes: person.late })}
+                </small>
+              </span>
+              <Call params={params} session={session} person={person} />
+            </li>
+          ))}
+        </ul>
+      </section>
+      {hours && <Hours hours={hours} />}
+    </div>
+  )
+}
+
+function Tile({ params, room, session }: { params: Params; room: number; session: Session | undefined }) {
+  const t = useT()
+  const [unit, ...experts] = session?.people ?? []
+  const tone = session && toneOf(session)
+  return (
+    <li data-tone={tone}>
+      <p className="apart">
+        <small>{t('panels.room', { room })}</small>
+        {session && (
+          <small className="desk-state">
+            {tone && <i aria-hidden="true">{signs[tone]} </i>}
+            {t(sessionStates.words[session.state])}
+          </small>
+        )}
+      </p>
+      <div className="desk-picture">
+        {session?.hasVideo ? (
+          <Suspense>
+            <Room roomId={session.sessionId} small />
+          </Suspense>
+        ) : (
+          <p>{session ? timeOf(session.start) : t('panels.desk.done')}</p>
+        )}
+      </div>
+      {session && unit && (
+        <>
+          <h2>{session.unitName}</h2>
+          <p className="apart">
+            <small>
+              {t('panels.desk.present', { panel: session.panel, here: experts.filter(({ here }) => here).length, all: experts.length })}
+            </small>
+            {unit.here ? <small className="ok">{t('panels.desk.here')}</small> : <Call params={params} session={session} person={unit} />}
+          </p>
+        </>
+      )}
+    </li>
+  )
+}
+
+function Call({ params, session, person: { id, name, ring } }: { params: Params; session: Session; person: Session['people'][number] }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(callToSession)
+  if (!session.canCall) return null
+  const said = ring === null || ring === 'ANSWERED' ? 'call' : ring
+  return (
+    <>
+      <button
+        type="button"
+        className="desk-call"
+        disabled={busy || ring === 'RINGING'}
+        onClick={() => void run({ params, body: { sessionId: session.sessionId, whom: id } }).catch(() => {})}
+      >
+        {t(`panels.desk.ring.${said}`)}
+        <span className="unseen"> {name}</span>
+      </button>
+      <Refused problem={problem} />
+    </>
+  )
+}

@@ -1,0 +1,161 @@
+/** The marks of a panel once all are given: side by side, with their reasons, and what changed and why. */
+import { type ReactNode, useState } from 'react'
+import { bands } from '#contract/appraisal/assessments'
+import { calibrateMark, settleSession } from '#contract/appraisal/sessions'
+import { inPoints } from '#rules'
+import { timeOf } from '../../../dates.ts'
+import { newId } from '../../../device.ts'
+import { useSay, useT } from '../../../i18n.ts'
+import { useAction } from '../../../query.ts'
+import { useSession } from '../../../session.tsx'
+import { MarkField, Refused } from './parts.tsx'
+import type { At, Seated } from './translations.ts'
+
+type Open = NonNullable<Seated['calibration']>
+type Line = Open['lines'][number]
+
+interface Props extends Pick<Seated, 'indicators' | 'panel'> {
+  calibration: Open
+  /** Below a line. */
+  renderOwn?: (line: Line) => ReactNode
+  children?: ReactNode
+}
+
+export function Marks({ calibration: { lines, changes, reckoning }, indicators, panel, renderOwn, children }: Props) {
+  const [t, say] = [useT(), useSay()]
+  const nameOf = (id: string) => panel.find(({ accountId }) => accountId === id)?.name
+  const place = ({ accountId }: { accountId: string }) => panel.findIndex((expert) => expert.accountId === accountId)
+  const called = (code: string) => `${code} ${indicators.find((each) => each.code === code)?.name ?? ''}`
+  return (
+    <section className="card" aria-label={t('sessions.open.title')}>
+      <h3>{t('sessions.open.title')}</h3>
+      {lines.map((line) => (
+        <section key={line.code} className="session-line" aria-label={called(line.code)}>
+          <p className="apart">
+            <b>{called(line.code)}</b> <b>{inPoints(line.mean)}</b>
+          </p>
+          <ul className="session-marks">
+            {line.marks
+              .toSorted((a, b) => place(a) - place(b))
+              .map(({ accountId, mark, standsOut }) => (
+                <li key={accountId} data-tone={standsOut ? 'late' : undefined}>
+                  <small>{nameOf(accountId)}</small>
+                  <b>{inPoints(mark)}</b>
+                  {standsOut && <small>{t('sessions.open.far')}</small>}
+                </li>
+              ))}
+          </ul>
+          <p className="quiet">{say(line.sentence)}</p>
+          {line.marks.map(
+            ({ accountId, reason }) =>
+              reason !== '' && (
+                <p key={accountId} className="prose">
+                  <span className="tag">{nameOf(accountId)}</span> {reason}
+                </p>
+              ),
+          )}
+          {renderOwn?.(line)}
+        </section>
+      ))}
+      {changes.length > 0 && (
+        <section className="session-line" aria-label={t('sessions.open.changes')}>
+          <h4>{t('sessions.open.changes')}</h4>
+          <ol className="session-log">
+            {changes.map(({ name, code, from, to, reason, at }) => (
+              <li key={`${name} ${code} ${at}`}>
+                <time dateTime={at}>{timeOf(at)}</time>
+                <span>
+                  {t(from === to ? 'sessions.open.kept' : 'sessions.open.changed', {
+                    name,
+                    what: called(code),
+                    from: inPoints(from),
+                    to: inPoints(to),
+                  })}
+                  <small>{reason}</small>
+                </span>
+              </li>
+            ))}
+          </ol>
+        </section>
+      )}
+      <p className="session-line">
+        {reckoning.band && (
+          <b>{t('sessions.open.sofar', { total: inPoints(reckoning.total ?? 0), band: t(bands.words[reckoning.band]) })}</b>
+        )}
+        <small>
+          {say(reckoning.sentence)} {t('sessions.open.notResult')}
+        </small>
+      </p>
+      {children}
+    </section>
+  )
+}
+
+function Change({ params, code, own }: { params: At; code: string; own: Line['marks'][number] }) {
+  const t = useT()
+  const isOwed = own.standsOut && own.reason === ''
+  const [open, setOpen] = useState(false)
+  const [changeId] = useState(newId)
+  const [mark, setMark] = useState<number | null>(own.mark)
+  const [reason, setReason] = useState('')
+  const { run, busy, problem } = useAction(calibrateMark)
+  if (!open && !isOwed)
+    return (
+      <button type="button" className="text" onClick={() => setOpen(true)}>
+        {t('sessions.open.change')}
+        <span className="unseen"> {code}</span>
+      </button>
+    )
+  return (
+    <form
+      className="inset"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (mark !== null) run({ params: { ...params, changeId }, body: { code, mark, reason } }).catch(() => {})
+      }}
+    >
+      {isOwed && <p className="late">{t('sessions.open.owed')}</p>}
+      <MarkField label={t('sessions.open.mine')} mark={mark} onChange={setMark} />
+      <label className="session-ask">
+        <span>{t('sessions.reason')}</span>
+        <input required maxLength={300} value={reason} onChange={({ target }) => setReason(target.value)} />
+      </label>
+      <Refused problem={problem} />
+      <button type="submit" className="button" disabled={busy}>
+        {t(mark === own.mark ? 'sessions.open.keep' : 'sessions.open.save')}
+      </button>
+    </form>
+  )
+}
+
+export function Calibration({ params, session, calibration }: { params: At; session: Seated; calibration: Open }) {
+  const t = useT()
+  const { accountId } = useSession().me
+  const { run, busy, problem } = useAction(settleSession)
+  const { indicators, panel, settles, version } = session
+  const isOpen = session.state === 'CALIBRATING'
+  const renderOwn = ({ code, marks }: Line) => {
+    const own = marks.find((each) => each.accountId === accountId)
+    return isOpen && own && <Change key={`${own.mark} ${own.reason}`} params={params} code={code} own={own} />
+  }
+  return (
+    <Marks calibration={calibration} indicators={indicators} panel={panel} renderOwn={renderOwn}>
+      {isOpen && <Refused problem={problem} />}
+      {isOpen && (
+        <div className="apart">
+          <p className="quiet">{t(settles ? 'sessions.open.final' : 'sessions.open.byChair')}</p>
+          {settles && (
+            <button
+              type="button"
+              className="button"
+              disabled={busy}
+              onClick={() => void run({ params, body: { version } }).catch(() => {})}
+            >
+              {t('sessions.open.settle')}
+            </button>
+          )}
+        </div>
+      )}
+    </Marks>
+  )
+}

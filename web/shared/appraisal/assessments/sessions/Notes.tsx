@@ -1,0 +1,97 @@
+/** An expert's notes, each with the moment at which it was begun: the recording plays from there. */
+import { useState } from 'react'
+import type { BodyOf } from '#contract/operation'
+import { putSessionNote } from '#contract/appraisal/sessions'
+import { timeOf } from '../../../dates.ts'
+import { newId } from '../../../device.ts'
+import { useT } from '../../../i18n.ts'
+import { draftOf, keepDraft } from '../../../offline/drafts.ts'
+import { useAction } from '../../../query.ts'
+import { RoomRecord } from '../../../core/rooms/RoomRecord.tsx'
+import { useSession } from '../../../session.tsx'
+import { useActs } from './kept.ts'
+import { RefusedLater } from './Pad.tsx'
+import { Refused } from './parts.tsx'
+import { type At, isLive, type Seated } from './translations.ts'
+
+interface Begun {
+  id: string
+  at: string
+  code: string | null
+  text: string
+}
+
+export function Notes({ params, session, code: current }: { params: At; session: Seated; code: string | undefined }) {
+  const t = useT()
+  const { accountId } = useSession().me
+  const name = `note ${params.sessionId}`
+  const [begun, setBegun] = useState(() => draftOf(accountId, name) as Begun | null)
+  const [playing, play] = useState<string>()
+  const { run, busy, problem } = useAction(putSessionNote)
+  const { waiting, refused } = useActs(putSessionNote, params)
+  const write = (note: Begun | null) => {
+    setBegun(note)
+    keepDraft(accountId, name, note)
+  }
+  const unsent = waiting
+    .map((act) => ({ ...(act.body as BodyOf<typeof putSessionNote>), id: act.params['noteId'] ?? '', at: act.deviceAt }))
+    .filter(({ id }) => !session.notes.some((note) => note.id === id))
+    .map((note) => ({ ...note, isOwn: false, name: t('sessions.pad.here') }))
+  const notes = [...session.notes, ...unsent]
+  const hasEnded = session.state !== 'WAITING' && !isLive(session)
+  return (
+    <section className="card" aria-label={t('sessions.notes.title')}>
+      <div className="apart">
+        <h3>{t('sessions.notes.title')}</h3>
+        <small>{t(session.calibration === null ? 'sessions.notes.own' : 'sessions.notes.shared')}</small>
+      </div>
+      {notes.length > 0 && (
+        <ol className="session-log">
+          {notes.map(({ id, at, code, text, isOwn, name: by }) => (
+            <li key={id}>
+              <time dateTime={at}>{timeOf(at)}</time>
+              <span className="prose">
+                {code !== null && <span className="tag">{code}</span>} {text}
+                {!isOwn && <small>{by}</small>}
+              </span>
+              {hasEnded && (
+                <button type="button" className="text" aria-expanded={playing === id} onClick={() => play(playing === id ? undefined : id)}>
+                  {t('sessions.notes.play')}
+                  <span className="unseen"> {timeOf(at)}</span>
+                </button>
+              )}
+              {playing === id && <RoomRecord roomId={params.sessionId} at={at} />}
+            </li>
+          ))}
+        </ol>
+      )}
+      <form
+        className="session-say"
+        onSubmit={(event) => {
+          event.preventDefault()
+          if (begun === null) return
+          const { id: noteId, ...body } = begun
+          run({ params: { ...params, noteId }, body }).then(
+            () => write(null),
+            () => {},
+          )
+        }}
+      >
+        <input
+          aria-label={t('sessions.notes.write')}
+          placeholder={t('sessions.notes.write')}
+          maxLength={1000}
+          readOnly={busy}
+          value={begun?.text ?? ''}
+          onChange={({ target: { value: text } }) =>
+            write(text === '' ? null : { id: newId(), at: new Date().toISOString(), code: current ?? null, ...begun, text })
+          }
+        />
+        <button type="submit" className="button outline" disabled={busy || !begun?.text.trim()}>
+          {t('sessions.notes.take')}
+        </button>
+      </form>
+      {refused.length > 0 ? <RefusedLater operation={putSessionNote} params={params} /> : <Refused problem={problem} />}
+    </section>
+  )
+}

@@ -1,0 +1,124 @@
+/** The room of an expert: agenda, video, evidence, notes and the pad; afterwards the marks of the panel. `?screen=` shows one part in a second window. */
+import { type ReactNode, Suspense, useEffect, useState } from 'react'
+import { useSearch } from 'wouter'
+import { LastYear } from '../assessed/LastYear.tsx'
+import { useT } from '../../../i18n.ts'
+import { useSync } from '../../../offline/useSync.ts'
+import { Room } from '../../../core/rooms/late.ts'
+// Not fetched late: it is first drawn when the session ends, and a line that drops then would take the pad with it.
+import { RoomRecord } from '../../../core/rooms/RoomRecord.tsx'
+import { Failed, Loading } from '../../../states.tsx'
+import { Calibration } from './Calibration.tsx'
+import { Evidence, Sample } from './Evidence.tsx'
+import { useSeated } from './kept.ts'
+import { Notes } from './Notes.tsx'
+import { Pad } from './Pad.tsx'
+import { Clock, Panel, State, Steps } from './parts.tsx'
+import { Agenda, Steering, useLooking } from './Steering.tsx'
+import { type At, isLive, type Seated } from './translations.ts'
+
+const screens = ['video', 'evidence'] as const
+type Screen = (typeof screens)[number]
+
+/** Which part is in the second window, for as long as that is open. */
+function useSecondScreen() {
+  const [second, setSecond] = useState<{ screen: Screen; opened: Window }>()
+  useEffect(() => {
+    if (second === undefined) return undefined
+    const timer = setInterval(() => second.opened.closed && setSecond(undefined), 500)
+    return () => clearInterval(timer)
+  }, [second])
+  const open = (screen: Screen, item = '') => {
+    const address = new URL(location.href)
+    for (const [name, value] of Object.entries({ screen, item })) address.searchParams.set(name, value)
+    const opened = window.open(address, 'second-screen', 'popup,width=1100,height=760')
+    if (opened !== null) setSecond({ screen, opened })
+  }
+  return [second?.screen, open] as const
+}
+
+interface Props {
+  params: At
+  /** Under the panel. */
+  children?: ReactNode
+}
+
+export function SessionRoom(props: Props) {
+  const { data, error, refetch } = useSeated(props.params)
+  // What was being written here is read first.
+  const { open } = useSync()
+  if (data !== undefined && open) return <Inside {...props} session={data} refetch={refetch} />
+  return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
+}
+
+function Inside({ params, session, refetch, children }: Props & { session: Seated; refetch: () => Promise<unknown> }) {
+  const t = useT()
+  const search = new URLSearchParams(useSearch())
+  const [code, lookAt] = useLooking(session, search.get('item'))
+  const [second, openSecond] = useSecondScreen()
+  const only = screens.find((screen) => screen === search.get('screen'))
+  const { id, state, calibration } = session
+  const isOn = isLive(session)
+  const same = { params, session, code }
+  const video = (
+    <Suspense fallback={<Loading />}>
+      {isOn ? <Room key={String(session.leads)} roomId={id} /> : state !== 'WAITING' && <RoomRecord roomId={id} />}
+    </Suspense>
+  )
+  const evidence = (
+    <>
+      <Evidence {...same} />
+      <Sample params={params} session={session} />
+    </>
+  )
+  const pad = <Pad {...same} refetch={refetch} />
+  return (
+    <div className="session">
+      <header className="session-head">
+        <h2>
+          {session.unitName} <State state={state} />
+        </h2>
+        <Clock session={session} />
+        {only === undefined && <Steering params={params} session={session} />}
+      </header>
+      {state === 'INTERRUPTED' && <p className="card late-edge">{t('sessions.interrupted')}</p>}
+      {only === 'video' && video}
+      {only === 'evidence' && evidence}
+      {only === undefined && (
+        <div className="session-parts" data-live={isOn ? '' : undefined}>
+          <Agenda {...same} onLook={lookAt} />
+          <div className="stack session-main">
+            {state === 'WAITING' && <p className="card">{t('sessions.waiting')}</p>}
+            {calibration !== null && <Calibration params={params} session={session} calibration={calibration} />}
+            {calibration === null && !isOn && state !== 'WAITING' && pad}
+            {second !== 'video' && video}
+            {isOn && second === 'video' && pad}
+            <Notes {...same} />
+            <LastYear params={params} />
+            {state !== 'WAITING' && (
+              <p className="acts session-second">
+                <span className="quiet">{t('sessions.second.title')}</span>
+                {screens.map((screen) => (
+                  <button key={screen} type="button" className="text" onClick={() => openSecond(screen, code)}>
+                    {t(`sessions.second.${screen}`)}
+                  </button>
+                ))}
+              </p>
+            )}
+          </div>
+          <div className="stack">
+            {second !== 'evidence' && <Evidence {...same} />}
+            {isOn && second !== 'video' && pad}
+            <Sample params={params} session={session} />
+            <section className="card">
+              <h3>{t('sessions.panel')}</h3>
+              <Panel panel={session.panel} />
+              <Steps steps={session.steps} />
+              {children}
+            </section>
+          </div>
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,113 @@
+/** How a session is steered: its steps, and the agenda that all follow. */
+import { useEffect, useRef, useState } from 'react'
+import type { BodyOf } from '#contract/operation'
+import { putSessionItem, putSessionStep } from '#contract/appraisal/sessions'
+import { newId } from '../../../device.ts'
+import { useT } from '../../../i18n.ts'
+import { useAction } from '../../../query.ts'
+import { Refused } from './parts.tsx'
+import { type At, isLive, type Seated } from './translations.ts'
+
+type Kind = BodyOf<typeof putSessionStep>['kind']
+
+export function Steering({ params, session }: { params: At; session: Seated }) {
+  const t = useT()
+  const { run, busy, problem } = useAction(putSessionStep)
+  const [isEnding, setEnding] = useState(false)
+  const { state, leads } = session
+  const take = (kind: Kind) => () => void run({ params: { ...params, stepId: newId() }, body: { kind } }).catch(() => {})
+  // The second half of a double click would press whatever has come to stand there.
+  const button = (words: string, onClick: () => void, isFirst = false) => (
+    <button
+      key={words}
+      type="button"
+      className={isFirst ? 'button' : 'button outline'}
+      disabled={busy}
+      onClick={({ detail }) => detail < 2 && onClick()}
+    >
+      {t(words)}
+    </button>
+  )
+  if (state !== 'WAITING' && !isLive(session)) return null
+  const running = [
+    state === 'HOLDING' ? button('sessions.steer.interrupt', take('INTERRUPT')) : button('sessions.steer.resume', take('RESUME'), true),
+    leads ? button('sessions.steer.end', () => setEnding(true)) : button('sessions.steer.lead', take('LEAD')),
+  ]
+  const ending = [button('sessions.steer.notYet', () => setEnding(false)), button('sessions.steer.endSure', take('END'), true)]
+  return (
+    <>
+      <div className="acts">
+        {isEnding && <span role="status">{t('sessions.steer.sure')}</span>}
+        {state === 'WAITING'
+          ? button(leads ? 'sessions.steer.begin' : 'sessions.steer.beginFor', take('BEGIN'), leads)
+          : isEnding
+            ? ending
+            : running}
+      </div>
+      <Refused problem={problem} />
+    </>
+  )
+}
+
+/** The indicator one looks at: that of the chair, or another until the chair turns on. All windows of this session look at the same. */
+export function useLooking({ id, item, indicators }: Seated, first: string | null) {
+  const [own, setOwn] = useState(first === null ? undefined : { code: first, from: item })
+  const channel = useRef<BroadcastChannel>(undefined)
+  if (own !== undefined && own.from !== item) setOwn(undefined)
+  useEffect(() => {
+    const opened = new BroadcastChannel(`yigongli.session.${id}`)
+    opened.addEventListener('message', ({ data }: MessageEvent<typeof own>) => setOwn(data))
+    channel.current = opened
+    return () => opened.close()
+  }, [id])
+  const lookAt = (code: string) => {
+    setOwn({ code, from: item })
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target
+    channel.current?.postMessage({ code, from: item })
+  }
+  return [own?.code ?? item ?? indicators.find(({ kind }) => kind !== 'GROUP')?.code, lookAt] as const
+}
+
+interface AgendaProps {
+  params: At
+  session: Seated
+  code: string | undefined
+  onLook: (code: string) => void
+}
+
+export function Agenda({ params, session, code: looked, onLook }: AgendaProps) {
+  const t = useT()
+  const { run } = useAction(putSessionItem)
+  const list = useRef<HTMLOListElement>(null)
+  const turns = session.leads && isLive(session)
+  useEffect(() => {
+    // Where it is one line, on a phone; the page itself never moves.
+    const chosen = list.current?.querySelector<HTMLElement>(`[data-code="${looked}"]`)
+    if (chosen) list.current?.scrollTo({ left: chosen.offsetLeft - 40 })
+  }, [looked])
+  return (
+    <nav className="session-agenda" aria-label={t('sessions.agenda.title')}>
+      <ol ref={list}>
+        {session.indicators.map(({ code, name, kind }) => (
+          <li key={code} data-code={code}>
+            {kind === 'GROUP' ? (
+              <small>{name}</small>
+            ) : (
+              <button
+                type="button"
+                aria-current={code === looked ? 'true' : undefined}
+                onClick={() => {
+                  onLook(code)
+                  if (turns) run({ params, body: { code } }).catch(() => {})
+                }}
+              >
+                <small>{code}</small> <span>{name}</span> {code === session.item && <b>{t('sessions.agenda.now')}</b>}
+              </button>
+            )}
+          </li>
+        ))}
+      </ol>
+      {turns && <p className="quiet">{t('sessions.agenda.follow')}</p>}
+    </nav>
+  )
+}

@@ -1,0 +1,137 @@
+/** What the expert, the unit and the office all see of a session. */
+import { type ReactNode, useState } from 'react'
+import { sessionStates } from '#contract/appraisal/assessments'
+import { sessionSteps, standings } from '#contract/appraisal/sessions'
+import { inPoints } from '#rules'
+import type { Problem } from '../../../client.ts'
+import { showMoment, timeOf } from '../../../dates.ts'
+import { useLanguage, useT } from '../../../i18n.ts'
+import { isLive, type Seated, tones } from './translations.ts'
+
+export function Refused({ problem }: { problem: Problem | null }) {
+  return (
+    problem && (
+      <p className="bad" role="alert">
+        {problem.fields[0]?.message ?? problem.message}
+      </p>
+    )
+  )
+}
+
+export function State({ state }: Pick<Seated, 'state'>) {
+  const t = useT()
+  return (
+    <span className="flag session-state" data-tone={tones[state]}>
+      {t(sessionStates.words[state])}
+    </span>
+  )
+}
+
+/** When it begins, what is left of its reading time and its stated length, or how long it took. */
+export function Clock({
+  session,
+}: {
+  session: Pick<Seated, 'state' | 'startsAt' | 'minutes' | 'heldSeconds' | 'readingMinutes' | 'item'>
+}) {
+  const [t, language] = [useT(), useLanguage()]
+  const { state, startsAt, minutes, heldSeconds, readingMinutes, item } = session
+  const held = Math.floor(heldSeconds / 60)
+  if (startsAt === null || minutes === null) return <p className="quiet">{t('sessions.clock.unplanned')}</p>
+  if (state === 'WAITING') return <p className="quiet">{t('sessions.clock.planned', { at: showMoment(startsAt, language), minutes })}</p>
+  if (!isLive(session)) return <p className="quiet">{t('sessions.clock.held', { held, minutes })}</p>
+  const left = held > minutes ? t('sessions.clock.over', { over: held - minutes }) : t('sessions.clock.left', { left: minutes - held })
+  return (
+    <p className="session-clock">
+      <span className={held > minutes ? 'late' : undefined}>
+        {item === null && held < readingMinutes && t('sessions.clock.reading', { left: readingMinutes - held })}
+        {left}
+      </span>
+      <progress max={minutes} value={held} aria-label={left} />
+    </p>
+  )
+}
+
+/** Who has given, never what. */
+export function Panel({ panel, renderAct }: Pick<Seated, 'panel'> & { renderAct?: (expert: Seated['panel'][number]) => ReactNode }) {
+  const t = useT()
+  return (
+    <ul className="session-panel" aria-label={t('sessions.panel')}>
+      {panel.map((expert) => (
+        <li key={expert.accountId} className="apart">
+          <span>
+            {expert.name} {expert.chairs && <span className="tag">{t('sessions.chair')}</span>}
+          </span>
+          <span className={expert.owes ? 'wait' : expert.standing === 'GIVEN' ? 'ok' : 'quiet'}>
+            {t(expert.owes && expert.standing === 'GIVEN' ? 'sessions.owesReason' : standings.words[expert.standing])}
+          </span>
+          {renderAct?.(expert)}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+export function Steps({ steps }: Pick<Seated, 'steps'>) {
+  const t = useT()
+  if (steps.length === 0) return null
+  return (
+    <details>
+      <summary>{t('sessions.steps')}</summary>
+      <ol className="session-log">
+        {steps.map(({ kind, at, byName, aboutName, reason }) => (
+          <li key={`${kind} ${at}`}>
+            <time dateTime={at}>{timeOf(at)}</time>
+            <span>
+              {[t(sessionSteps.words[kind]), aboutName].filter(Boolean).join(' ')}
+              <small>{[kind !== 'OPEN' && byName, reason].filter(Boolean).join(' · ')}</small>
+            </span>
+          </li>
+        ))}
+      </ol>
+    </details>
+  )
+}
+
+/** Hundredths from what was typed, also in the wide digits of a Chinese keyboard; null unless it lies between 0 and 100. */
+function markOf(typed: string): number | null {
+  const text = typed.normalize('NFKC').replace('\u3002', '.').trim()
+  return /^\d{1,3}(\.\d{0,2})?$/.test(text) && Number(text) <= 100 ? Math.round(Number(text) * 100) : null
+}
+
+interface MarkProps {
+  label: string
+  mark: number | null
+  onChange: (mark: number | null) => void
+  children?: ReactNode
+}
+
+/** What is typed stays as it is typed, until it is a mark and the field is left. */
+export function MarkField({ label, mark, onChange, children }: MarkProps) {
+  const t = useT()
+  const [typed, setTyped] = useState<string>()
+  const isWrong = typed !== undefined && typed !== '' && markOf(typed) === null
+  return (
+    <>
+      <label className="session-mark">
+        <span>
+          {label}
+          {children}
+        </span>
+        <input
+          inputMode="decimal"
+          autoComplete="off"
+          placeholder="0–100"
+          required
+          aria-invalid={isWrong}
+          value={typed ?? (mark === null ? '' : inPoints(mark))}
+          onChange={({ target: { value } }) => {
+            setTyped(value)
+            onChange(markOf(value))
+          }}
+          onBlur={() => isWrong || setTyped(undefined)}
+        />
+      </label>
+      {isWrong && <p className="bad">{t('sessions.pad.between')}</p>}
+    </>
+  )
+}

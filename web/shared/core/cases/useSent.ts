@@ -1,0 +1,29 @@
+/** Files on their way to the platform, one after the other; one that is refused holds up no other. */
+import { useState } from 'react'
+import { putFile } from '#contract/portal/files'
+import type { Attached } from '#procedures'
+import { call, type Problem } from '../../client.ts'
+import { newId } from '../../device.ts'
+
+export function useSent(files: readonly Attached[], onFiles: (files: Attached[]) => void) {
+  const [sending, setSending] = useState<{ name: string; at: number; of: number }>()
+  const [refused, setRefused] = useState<Problem | null>(null)
+
+  async function send(chosen: readonly File[]): Promise<void> {
+    setRefused(null)
+    let all = [...files]
+    for (const [at, file] of chosen.entries()) {
+      setSending({ name: file.name, at: at + 1, of: chosen.length })
+      try {
+        const sent = await call(putFile, { params: { fileId: newId() }, query: { name: file.name }, body: file })
+        all = [...all, { fileId: sent.id, name: sent.name, mediaType: sent.mediaType }]
+        onFiles(all)
+      } catch (error) {
+        setRefused(error as Problem)
+      }
+    }
+    setSending(undefined)
+  }
+
+  return { send, sending, refused }
+}

@@ -1,0 +1,36 @@
+/** Calls a place, or who is on duty there, and goes into the room. Only for those who act in an office. */
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { callers, putCall } from '#contract/core/rooms'
+import { newId } from '../../device.ts'
+import { useAction } from '../../query.ts'
+import { useSession } from '../../session.tsx'
+import { Sign } from './Sign.tsx'
+import { useT } from './translations.ts'
+
+export function CallButton({ organisationId, shiftId }: { organisationId: string; shiftId?: string }) {
+  const t = useT()
+  const { post } = useSession()
+  const [, go] = useLocation()
+  const [callId] = useState(newId)
+  const { run, busy, problem } = useAction(putCall)
+  if (post === null || !callers.includes(post.role) || (post.organisationId === organisationId && shiftId === undefined)) return null
+  const press = () =>
+    void run({ params: { callId }, body: { organisationId, ...(shiftId && { shiftId }) } }).then(
+      ({ roomId }) => go(`/rooms/${roomId}`),
+      () => {},
+    )
+  return (
+    <span className="room-call">
+      <button type="button" className="button outline small" disabled={busy} onClick={press}>
+        <Sign name="camera" />
+        {t(shiftId === undefined ? 'rooms.call' : 'rooms.callDuty')}
+      </button>
+      {problem && (
+        <span className="bad" role="alert">
+          {problem.message}
+        </span>
+      )}
+    </span>
+  )
+}

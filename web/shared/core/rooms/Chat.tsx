@@ -1,0 +1,62 @@
+/** What is written in a room, and what it announced. A line that did not arrive stays in its field and counts once. */
+import { useEffect, useRef, useState } from 'react'
+import { putMessage, roomParts } from '#contract/core/rooms'
+import { showTime } from '../../dates.ts'
+import { newId } from '../../device.ts'
+import { useLanguage } from '../../i18n.ts'
+import type { Here } from './seat.ts'
+import { useT } from './translations.ts'
+
+export function Chat({ here: { room, act } }: { here: Here }) {
+  const t = useT()
+  const language = useLanguage()
+  const list = useRef<HTMLDivElement>(null)
+  const [draft, setDraft] = useState(() => ({ id: newId(), text: '' }))
+  const last = room.messages.at(-1)?.id
+  useEffect(() => void (last && list.current?.scrollTo(0, list.current.scrollHeight)), [last])
+  async function send() {
+    if (draft.text.trim() === '') return
+    const sent = await act(putMessage, { params: { messageId: draft.id }, body: { text: draft.text } })
+    if (sent) setDraft((now) => (now.id === draft.id ? { id: newId(), text: '' } : now))
+  }
+  const isGuest = (seatId: string) => room.people.find((person) => person.seatId === seatId)?.part === 'GUEST'
+  return (
+    <section aria-label={t('rooms.chat')}>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, by keys too */}
+      <div ref={list} className="room-messages" role="log" aria-label={t('rooms.chat')} tabIndex={0}>
+        {room.messages.length === 0 && <p className="quiet">{t('rooms.noMessages')}</p>}
+        {room.messages.map(({ id, at, seatId, name, text }) =>
+          seatId === null ? (
+            <p key={id} className="quiet">
+              {showTime(at, language)} {text[language]}
+            </p>
+          ) : (
+            <p key={id} className="prose">
+              <small>
+                {showTime(at, language)} {isGuest(seatId) && t(roomParts.words.GUEST)} {name}
+              </small>
+              {text[language]}
+            </p>
+          ),
+        )}
+      </div>
+      <form
+        className="room-write"
+        onSubmit={(event) => {
+          event.preventDefault()
+          void send()
+        }}
+      >
+        <input
+          aria-label={t('rooms.write')}
+          maxLength={500}
+          value={draft.text}
+          onChange={({ target }) => setDraft({ id: newId(), text: target.value })}
+        />
+        <button type="submit" className="button">
+          {t('rooms.send')}
+        </button>
+      </form>
+    </section>
+  )
+}

@@ -1,0 +1,117 @@
+/** What one does in a room, each a sign with its word. */
+import type { ReactNode } from 'react'
+import { endRoom, putPicture, putRecording } from '#contract/core/rooms'
+import { newId } from '../../device.ts'
+import { canShareScreen } from '../../video/sources.ts'
+import type { Devices } from './devices.ts'
+import type { Here } from './seat.ts'
+import { Sign, type SignName } from './Sign.tsx'
+import { useT } from './translations.ts'
+
+interface ControlProps {
+  sign: SignName
+  words: string
+  off?: boolean
+  /** Stands out: it is on, or open. */
+  on?: boolean
+  /** Messages that were not read yet. */
+  fresh?: number
+  onPress: () => void
+}
+
+export function Control({ sign, words, off = false, on, fresh = 0, onPress }: ControlProps) {
+  return (
+    <button type="button" className="room-control" data-sign={sign} data-off={off || undefined} data-on={on || undefined} onClick={onPress}>
+      <Sign name={sign} off={off} />
+      {words}
+      {fresh > 0 && <i>{fresh}</i>}
+    </button>
+  )
+}
+
+/** A photo of a phone is several megabytes, and the line up is the weak one. What cannot be read here is sent as it is, and the platform says why not. */
+async function madeSmall(file: File): Promise<Blob> {
+  const picture = await createImageBitmap(file).catch(() => undefined)
+  if (picture === undefined) return file
+  const scale = Math.min(1, 1600 / Math.max(picture.width, picture.height))
+  const canvas = Object.assign(document.createElement('canvas'), { width: picture.width * scale, height: picture.height * scale })
+  const pen = canvas.getContext('2d')
+  if (pen === null) return file
+  pen.fillStyle = '#fff'
+  pen.fillRect(0, 0, canvas.width, canvas.height)
+  pen.drawImage(picture, 0, 0, canvas.width, canvas.height)
+  return new Promise((resolve) => {
+    canvas.toBlob((small) => resolve(small ?? file), 'image/jpeg', 0.8)
+  })
+}
+
+/** Of somebody who takes part. @param children what everybody has, watchers too */
+export function Controls({ here, devices, children }: { here: Here; devices: Devices; children: ReactNode }) {
+  const t = useT()
+  const { room, me, live, connection, act } = here
+  const { isMuted = true, shows = null, signs = {} } = live.people.find(({ isMe }) => isMe) ?? {}
+  const hand = signs['hand'] === true
+  const isRecording = room.recording !== null
+  async function show(input: HTMLInputElement) {
+    const file = input.files?.[0]
+    if (file === undefined) return
+    await act(putPicture, { params: { pictureId: newId() }, body: await madeSmall(file) })
+    input.value = ''
+  }
+  return (
+    <>
+      <Control
+        sign="microphone"
+        off={isMuted}
+        words={t(isMuted ? 'rooms.unmute' : 'rooms.mute')}
+        onPress={() => devices.setMuted(!isMuted)}
+      />
+      <Control
+        sign="camera"
+        off={shows === null}
+        words={t(shows === null ? 'rooms.cameraOn' : 'rooms.cameraOff')}
+        onPress={() => devices.setCamera(shows === null)}
+      />
+      <Control sign="turn" words={t('rooms.turn')} onPress={() => void devices.turn()} />
+      <Control
+        sign="hand"
+        on={hand}
+        words={t(hand ? 'rooms.handDown' : 'rooms.hand')}
+        onPress={() => connection.setSigns({ hand: !hand })}
+      />
+      <label className="room-control file-choice">
+        <Sign name="document" />
+        {t('rooms.document')}
+        <input type="file" accept="image/jpeg,image/png,image/webp" onChange={({ currentTarget }) => void show(currentTarget)} />
+      </label>
+      {canShareScreen() && !matchMedia('(pointer: coarse)').matches && (
+        <Control
+          sign="screen"
+          on={shows === 'screen'}
+          words={t(shows === 'screen' ? 'rooms.screenOff' : 'rooms.screen')}
+          onPress={() => (shows === 'screen' ? devices.stopSharing() : devices.share())}
+        />
+      )}
+      {me.part === 'HOST' && (
+        <Control
+          sign="record"
+          on={isRecording}
+          words={t(isRecording ? 'rooms.recordOff' : 'rooms.record')}
+          onPress={() => void act(putRecording, { body: { on: !isRecording } })}
+        />
+      )}
+      {children}
+    </>
+  )
+}
+
+/** Whoever made a call between two ends it by hanging up; anywhere else the others go on. */
+export function Leave({ here: { room, me, live, connection, act } }: { here: Here }) {
+  const t = useT()
+  const ends = room.isCall && me.part === 'HOST' && live.people.length <= 2 && room.invitations.length === 0
+  function leave() {
+    connection.leave()
+    if (ends) void act(endRoom)
+  }
+  return <Control sign="leave" words={t(room.isCall ? 'rooms.hangUp' : 'rooms.leave')} onPress={leave} />
+}

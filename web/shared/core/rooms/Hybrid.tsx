@@ -1,0 +1,84 @@
+/** A gathering by video, on the phone and on the console: its room, and what the room proposes for the roll. */
+import { type ReactNode, useEffect, useState } from 'react'
+import { getVideo, openVideo } from '#contract/party-life/hybrid'
+import { call, type Problem } from '../../client.ts'
+import type { Gathering } from '../../party-life/meetings/gathering.ts'
+import { useOperation } from '../../query.ts'
+import { Failed, Loading } from '../../states.tsx'
+import { Room } from './Room.tsx'
+import { RoomRecord } from './RoomRecord.tsx'
+import { Sign } from './Sign.tsx'
+import { showSpans } from './spans.ts'
+import { useT } from './translations.ts'
+
+type Which = Pick<Gathering, 'organisationId' | 'id'>
+
+const useVideo = ({ organisationId, id }: Which) =>
+  useOperation(getVideo, { params: { organisationId, gatheringId: id } }, { refetchInterval: 15_000 }).data
+
+/** Opens the room of the gathering and enters it. */
+export function GatheringRoom({ gathering: { organisationId, id }, after }: { gathering: Which; after: ReactNode }) {
+  const [got, setGot] = useState<{ roomId?: string; problem?: Problem }>({})
+  const [asked, setAsked] = useState({ organisationId, gatheringId: id })
+  useEffect(() => void call(openVideo, { params: asked, body: {} }).then(setGot, (problem: Problem) => setGot({ problem })), [asked])
+  if (got.roomId !== undefined) return <Room roomId={got.roomId} after={after} />
+  return got.problem ? <Failed problem={got.problem} retry={() => setAsked({ ...asked })} /> : <Loading />
+}
+
+/** The way in while there is one, and what the room has left. */
+export function ByVideo({ gathering, join }: { gathering: Which; join: () => void }) {
+  const t = useT()
+  const video = useVideo(gathering)
+  return (
+    <>
+      {video?.mayJoin && (
+        <button type="button" className="button room-join" onClick={join}>
+          <Sign name="camera" />
+          {t('rooms.meeting.join')}
+        </button>
+      )}
+      {video?.roomId && <RoomRecord roomId={video.roomId} />}
+    </>
+  )
+}
+
+type Row = Gathering['roster'][number]
+
+interface ProposedProps {
+  gathering: Which
+  /** The roll as it stands on this page. */
+  rows: readonly Row[]
+  markOnline: (rows: Row[]) => void
+}
+
+/** Those who were in the room and are not marked present, each with their spans; the recorder decides. */
+export function Proposed({ gathering, rows, markOnline }: ProposedProps) {
+  const t = useT()
+  const spansOf = new Map(useVideo(gathering)?.wereThere.map(({ memberId, spans }) => [memberId, spans]))
+  const proposed = rows.filter(({ memberId, state }) => spansOf.has(memberId) && !state.startsWith('PRESENT'))
+  if (proposed.length === 0) return null
+  return (
+    <div className="card wait-edge">
+      <p>{t('rooms.meeting.proposed')}</p>
+      <ul className="room-people">
+        {proposed.map((row) => (
+          <li key={row.memberId}>
+            <span>
+              {row.name}
+              <small>{showSpans(spansOf.get(row.memberId) ?? [])}</small>
+            </span>
+            <button type="button" className="text" onClick={() => markOnline([row])}>
+              {t('rooms.meeting.mark')}
+              <span className="unseen"> {row.name}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {proposed.length > 1 && (
+        <button type="button" className="button outline room-join" onClick={() => markOnline(proposed)}>
+          {t('rooms.meeting.markAll', { count: proposed.length })}
+        </button>
+      )}
+    </div>
+  )
+}

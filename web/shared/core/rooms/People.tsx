@@ -1,0 +1,102 @@
+/** The roster of a room with everybody's spans, and what its host does: invite, remove, end. */
+import { useState } from 'react'
+import { endRoom, putInvitation, putRemoval, revokeInvitation, roomParts } from '#contract/core/rooms'
+import { CodePicture } from '../../CodePicture.tsx'
+import { showMoment } from '../../dates.ts'
+import { newId } from '../../device.ts'
+import { useLanguage } from '../../i18n.ts'
+import type { Here } from './seat.ts'
+import { showSpans } from './spans.ts'
+import { useT } from './translations.ts'
+
+export function People({ here }: { here: Here }) {
+  const t = useT()
+  const { room, me, live, act } = here
+  const hosts = me.part === 'HOST'
+  const people = room.people.filter(({ spans, here: isHere }) => isHere || spans.length > 0)
+  return (
+    <section aria-label={t('rooms.roster')}>
+      <ul className="room-people">
+        {people.map(({ seatId, name, part, removed, spans }) => {
+          const there = live.people.find(({ key }) => key === seatId)
+          return (
+            <li key={seatId}>
+              <span>
+                {name} {part !== 'MEMBER' && <span className="tag">{t(roomParts.words[part])}</span>}{' '}
+                {there?.signs['hand'] === true && <b className="wait">{t('rooms.hand')}</b>}
+                <small>{[there === undefined && t('rooms.gone'), showSpans(spans)].filter(Boolean).join(' · ')}</small>
+              </span>
+              {hosts && part !== 'HOST' && (
+                <button
+                  type="button"
+                  className="text"
+                  onClick={() => void act(putRemoval, { params: { otherId: seatId }, body: { removed: !removed } })}
+                >
+                  {t(removed ? 'rooms.restore' : 'rooms.remove')}
+                  <span className="unseen"> {name}</span>
+                </button>
+              )}
+            </li>
+          )
+        })}
+      </ul>
+      {hosts && <Inviting here={here} />}
+      {hosts && <Ending here={here} />}
+    </section>
+  )
+}
+
+function Inviting({ here: { room, act } }: { here: Here }) {
+  const t = useT()
+  const language = useLanguage()
+  const [copied, setCopied] = useState<string>()
+  if (room.invitations.length === 0)
+    return (
+      <button
+        type="button"
+        className="button outline"
+        onClick={() => void act(putInvitation, { params: { invitationId: newId() }, body: {} })}
+      >
+        {t('rooms.invite.make')}
+      </button>
+    )
+  return room.invitations.map(({ id, url, until }) => (
+    <div key={id} className="inset room-invitation">
+      <p>{t('rooms.invite.until', { until: showMoment(until, language) })}</p>
+      <CodePicture text={url} label={t('rooms.invite.link')} level="L" />
+      <input readOnly aria-label={t('rooms.invite.link')} value={url} onFocus={({ target }) => target.select()} />
+      <div className="card-acts">
+        <button
+          type="button"
+          className="button small"
+          onClick={() =>
+            void navigator.clipboard.writeText(url).then(
+              () => setCopied(id),
+              () => {},
+            )
+          }
+        >
+          {t(copied === id ? 'rooms.invite.copied' : 'rooms.invite.copy')}
+        </button>
+        <button type="button" className="text" onClick={() => void act(revokeInvitation, { params: { invitationId: id } })}>
+          {t('rooms.invite.revoke')}
+        </button>
+      </div>
+    </div>
+  ))
+}
+
+function Ending({ here: { act } }: { here: Here }) {
+  const t = useT()
+  const [isAsked, setAsked] = useState(false)
+  return (
+    <button
+      type="button"
+      className={isAsked ? 'button' : 'button outline'}
+      onClick={({ detail }) => (isAsked && detail < 2 ? void act(endRoom) : setAsked(true))}
+      onBlur={() => setAsked(false)}
+    >
+      {t(isAsked ? 'rooms.endSure' : 'rooms.end')}
+    </button>
+  )
+}

@@ -1,0 +1,63 @@
+/** Listens for calls while the page is seen; while it is hidden, the push rings. Small, since it comes with the first visit. */
+import { useQueryClient } from '@tanstack/react-query'
+import { lazy, Suspense, useEffect, useState } from 'react'
+import type { z } from 'zod'
+import { declineRing, followRings, type Ring as RingShape } from '#contract/core/rooms'
+import { addressOf, call } from '../../client.ts'
+import { deviceId } from '../../device.ts'
+
+const Incoming = lazy(async () => ({ default: (await import('./Incoming.tsx')).Incoming }))
+
+type Ring = z.output<typeof RingShape>
+
+function useRings(): Ring[] {
+  const queries = useQueryClient()
+  const [rings, setRings] = useState<Ring[]>([])
+  useEffect(() => {
+    let source: EventSource | undefined
+    let heard = 0
+    const listen = () => {
+      if (document.hidden && heard === 0) source?.close()
+      if (document.hidden || (source !== undefined && source.readyState !== EventSource.CLOSED)) return
+      source = new EventSource(addressOf(followRings, { query: { device: deviceId() } }))
+      source.addEventListener('rings', (event) => {
+        const { items } = JSON.parse((event as MessageEvent<string>).data) as { items: Ring[] }
+        setRings(items)
+        // 今天 and the inbox say it too.
+        if (items.length + heard > 0) void queries.invalidateQueries()
+        heard = items.length
+      })
+      source.addEventListener('error', () => setRings([]))
+    }
+    listen()
+    // The browser opens a cut stream again by itself, but gives a refused one up.
+    const timer = setInterval(listen, 15_000)
+    document.addEventListener('visibilitychange', listen)
+    return () => {
+      clearInterval(timer)
+      document.removeEventListener('visibilitychange', listen)
+      source?.close()
+    }
+  }, [queries])
+  return rings
+}
+
+/** @param open goes to an address of the platform, as this face does */
+export function Ringing({ open }: { open: (href: string) => void }) {
+  const [done, setDone] = useState<Ring>()
+  const ring = useRings().find((each) => each !== done)
+  if (ring === undefined) return null
+  const decline = () => {
+    setDone(ring)
+    call(declineRing, { params: { roomId: ring.roomId } }).catch(() => {})
+  }
+  const answer = () => {
+    setDone(ring)
+    open(ring.href)
+  }
+  return (
+    <Suspense>
+      <Incoming byName={ring.byName} answer={answer} decline={decline} />
+    </Suspense>
+  )
+}

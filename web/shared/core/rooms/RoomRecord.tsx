@@ -1,0 +1,77 @@
+/** What a room has left, for those who may see it: recordings and pictures, opened one at a time, each time on record. Nothing, when there are none. */
+import { useState } from 'react'
+import { getRoomFile, getRoomRecord } from '#contract/core/rooms'
+import { showMoment } from '../../dates.ts'
+import { useLanguage } from '../../i18n.ts'
+import { useOperation } from '../../query.ts'
+import { Failed, Loading } from '../../states.tsx'
+import { useBytes } from './useBytes.ts'
+import { useT } from './translations.ts'
+
+interface RoomRecordProps {
+  roomId: string
+  /** Only the recordings that hold this moment, each played from there. */
+  at?: string | undefined
+}
+
+/** A recording is there a little after its end. */
+const lookMilliseconds = 5000
+
+export function RoomRecord({ roomId, at }: RoomRecordProps) {
+  const t = useT()
+  const language = useLanguage()
+  const [open, setOpen] = useState<string>()
+  const record = useOperation(getRoomRecord, { params: { roomId } }, { refetchInterval: lookMilliseconds }).data
+  if (record === undefined) return null
+  const recordings = record.recordings
+    .map((part) => ({ ...part, from: at === undefined ? 0 : (Date.parse(at) - Date.parse(part.startedAt)) / 1000 }))
+    .filter(({ from, seconds }) => from >= 0 && from <= seconds)
+  const rows = [
+    ...recordings.map(({ id, name, startedAt, seconds, from }) => ({
+      id,
+      from,
+      words: t('rooms.kept.recording', {
+        name,
+        length: `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`,
+      }),
+      when: startedAt,
+    })),
+    ...(at === undefined ? record.pictures : []).map(({ id, at: when, byName, ofName }) => ({
+      id,
+      from: undefined,
+      words: t('rooms.kept.picture', { name: ofName, by: byName }),
+      when,
+    })),
+  ]
+  if (rows.length === 0) return at === undefined ? null : <p className="quiet">{t('rooms.kept.notThen')}</p>
+  return (
+    <section className="card room-record" aria-label={t('rooms.kept.title')}>
+      <b>{t('rooms.kept.title')}</b>
+      <ul className="room-people">
+        {rows.map(({ id, from, words, when }) => (
+          <li key={id}>
+            <span>
+              {words}
+              <small>{showMoment(when, language)}</small>
+            </span>
+            <button type="button" className="text" aria-expanded={open === id} onClick={() => setOpen(open === id ? undefined : id)}>
+              {t(open === id ? 'rooms.putAway' : 'rooms.kept.look')}
+              <span className="unseen"> {words}</span>
+            </button>
+            {open === id && <Opened key={from} roomId={roomId} fileId={id} from={from} words={words} />}
+          </li>
+        ))}
+      </ul>
+      <p className="quiet">{t('rooms.kept.note', { months: record.keptMonths })}</p>
+    </section>
+  )
+}
+
+/** @param from seconds into a recording; undefined for a picture */
+function Opened({ roomId, fileId, from, words }: { roomId: string; fileId: string; from: number | undefined; words: string }) {
+  const { url, problem, again } = useBytes(getRoomFile, { params: { roomId, fileId } })
+  if (url === undefined) return problem ? <Failed problem={problem} retry={again} /> : <Loading />
+  if (from === undefined) return <img src={url} alt={words} />
+  // oxlint-disable-next-line jsx-a11y/media-has-caption -- nobody has written down what was said
+  return <video src={`${url}#t=${from}`} aria-label={words} controls controlsList="nodownload" autoPlay playsInline />
+}

@@ -1,0 +1,170 @@
+/** The pictures of a room. One stands large when there is a reason: a page that is shown, a screen, the only other person, or whoever was pressed. */
+import { useEffect, useRef, useState } from 'react'
+import { getShown, putPicture, putShownAway, roomParts } from '#contract/core/rooms'
+import { newId } from '../../device.ts'
+import type { Person } from '../../video/connection.ts'
+import { atSeat, type Here } from './seat.ts'
+import { Sign } from './Sign.tsx'
+import { useBytes } from './useBytes.ts'
+import { useT } from './translations.ts'
+
+interface StageProps {
+  here: Here
+  isMirrored?: boolean
+  /** On a wall: nothing is pressed, and all pictures come small. */
+  small?: boolean
+}
+
+export function Stage({ here, isMirrored = false, small = false }: StageProps) {
+  const t = useT()
+  const { room, live, connection } = here
+  const [pressed, setPressed] = useState<string>()
+  const people = live.people.filter(({ mayPublish }) => mayPublish)
+  const others = people.filter(({ isMe }) => !isMe)
+  const shown = small ? null : room.shown
+  const large =
+    shown === null && !small
+      ? (people.find(({ key }) => key === pressed) ??
+        others.find(({ shows }) => shows === 'screen') ??
+        (others.length === 1 ? others[0] : undefined))
+      : undefined
+  const largeKey = large?.key
+  const isShown = shown !== null
+  useEffect(
+    () => connection.enlarge(small || isShown ? [] : largeKey === undefined ? null : [largeKey]),
+    [connection, small, isShown, largeKey],
+  )
+  const layout = large !== undefined && people.length === 2 ? 'pair' : large !== undefined || isShown ? 'one' : 'all'
+  return (
+    <ul className="room-stage" data-layout={layout} data-few={people.length <= 1 ? 'one' : people.length <= 4 ? 'four' : undefined}>
+      {shown !== null && <Shown key={shown.pictureId} here={here} shown={shown} />}
+      {people.map((person) => (
+        <Tile
+          key={person.key}
+          here={here}
+          person={person}
+          isLarge={person === large}
+          isMirrored={isMirrored && person.isMe && person.shows === 'camera'}
+          onPress={small || isShown ? undefined : () => setPressed(person.key === pressed ? undefined : person.key)}
+        />
+      ))}
+      {people.length === 0 && !isShown && (
+        <li className="room-tile">{t(live.state === 'connected' ? 'rooms.empty' : 'rooms.connecting')}</li>
+      )}
+    </ul>
+  )
+}
+
+interface TileProps {
+  here: Here
+  person: Person
+  isLarge: boolean
+  isMirrored: boolean
+  onPress: (() => void) | undefined
+}
+
+function Tile({ here: { room, me, act }, person, isLarge, isMirrored, onPress }: TileProps) {
+  const t = useT()
+  const video = useRef<HTMLVideoElement>(null)
+  const { key, name, picture, isMe, isMuted, isRecorded, signs } = person
+  useEffect(() => {
+    if (video.current !== null) video.current.srcObject = picture ?? null
+  }, [picture])
+  const isGuest = room.people.find(({ seatId }) => seatId === key)?.part === 'GUEST'
+  function takePicture() {
+    if (video.current === null) return
+    const canvas = Object.assign(document.createElement('canvas'), { width: video.current.videoWidth, height: video.current.videoHeight })
+    canvas.getContext('2d')?.drawImage(video.current, 0, 0)
+    canvas.toBlob((body) => void (body && act(putPicture, { params: { pictureId: newId() }, query: { of: key }, body })), 'image/jpeg', 0.9)
+  }
+  return (
+    <li className="room-tile" data-large={isLarge || undefined} data-me={isMe || undefined}>
+      <video ref={video} autoPlay muted playsInline hidden={picture === undefined} data-mirrored={isMirrored || undefined} />
+      {picture === undefined && <b aria-hidden="true">{Array.from(name)[0]}</b>}
+      {onPress && (
+        <button type="button" className="room-press" aria-label={t('rooms.enlarge', { name })} aria-pressed={isLarge} onClick={onPress} />
+      )}
+      <p className="room-name">
+        {isMuted && <Sign name="microphone" off />}
+        {isMuted && <span className="unseen">{t('rooms.muted')}</span>}
+        {isGuest && <i>{t(roomParts.words.GUEST)}</i>}
+        <span>{isMe ? t('rooms.me') : name}</span>
+        {isRecorded && <i>{t('rooms.recorded')}</i>}
+      </p>
+      {signs['hand'] === true && (
+        <p className="room-hand">
+          <Sign name="hand" /> {t('rooms.hand')}
+        </p>
+      )}
+      {isLarge && !isMe && picture !== undefined && (me.part === 'HOST' || (me.part === 'MEMBER' && !room.isCall)) && (
+        <button type="button" className="room-over" onClick={takePicture}>
+          {t('rooms.takePicture')}
+        </button>
+      )}
+    </li>
+  )
+}
+
+/** A page comes as a file, so it can be read on a line that carries no picture. */
+function Shown({ here: { seat, me, act }, shown }: { here: Here; shown: NonNullable<Here['room']['shown']> }) {
+  const t = useT()
+  const params = { pictureId: shown.pictureId }
+  const { url, problem, again } = useBytes(getShown, atSeat<typeof getShown>(seat, { params }))
+  const words = t('rooms.shownBy', { name: shown.byName })
+  return (
+    <li className="room-tile" data-large>
+      {url !== undefined && <img src={url} alt={words} />}
+      {problem !== undefined && (
+        <button type="button" onClick={again}>
+          {t('shared.retry')}
+        </button>
+      )}
+      <p className="room-name">{words}</p>
+      {(me.part === 'HOST' || me.seatId === shown.seatId) && (
+        <button type="button" className="room-over" onClick={() => void act(putShownAway, { params })}>
+          {t('rooms.putAway')}
+        </button>
+      )}
+    </li>
+  )
+}
+
+/** Everybody's sound. A browser that plays none before it is touched is given something to touch. */
+export function Sounds({ people }: { people: readonly Person[] }) {
+  const t = useT()
+  const all = useRef<HTMLDivElement>(null)
+  const [isHeld, setHeld] = useState(false)
+  function play() {
+    setHeld(false)
+    for (const audio of all.current?.querySelectorAll('audio') ?? []) void audio.play().catch(() => {})
+  }
+  return (
+    <>
+      <div ref={all} hidden>
+        {people.map(({ key, sound }) => sound && <Sound key={key} sound={sound} setHeld={setHeld} />)}
+      </div>
+      {isHeld && (
+        <button type="button" className="button" onClick={play}>
+          {t('rooms.hear')}
+        </button>
+      )}
+    </>
+  )
+}
+
+function Sound({ sound, setHeld }: { sound: MediaStream; setHeld: (isHeld: boolean) => void }) {
+  const audio = useRef<HTMLAudioElement>(null)
+  useEffect(() => {
+    const element = audio.current
+    if (element === null) return undefined
+    const play = () => element.play().catch(({ name }: Error) => name === 'NotAllowedError' && setHeld(true))
+    // A telephone call or the button of a headset stops it, and nothing else would start it again.
+    const goOn = () => void (element.ended || play())
+    element.srcObject = sound
+    void play()
+    element.addEventListener('pause', goOn)
+    return () => element.removeEventListener('pause', goOn)
+  }, [sound, setHeld])
+  // oxlint-disable-next-line jsx-a11y/media-has-caption -- people speaking now: there are no captions, the chat stands beside it
+  return <audio ref={audio} autoPlay />
+}

@@ -1,0 +1,86 @@
+/** One's own microphone and camera: on at first, afterwards as one left them, and a plain word when the device will not give them. */
+import { useCallback, useEffect, useRef, useState } from 'react'
+import { keep, kept } from '../../device.ts'
+import type { Connection, Source } from '../../video/connection.ts'
+import { camera, sharedScreen } from '../../video/sources.ts'
+
+type Device = 'camera' | 'microphone'
+type Trouble = 'refused' | 'missing' | 'busy'
+type Which = Parameters<typeof camera>[0]
+
+const troubles: Record<string, Trouble> = {
+  NotAllowedError: 'refused',
+  SecurityError: 'refused',
+  NotReadableError: 'busy',
+  AbortError: 'busy',
+}
+
+/** The other side of a phone, or the next camera of a computer. */
+async function nextCamera(now: Which): Promise<Which> {
+  if (matchMedia('(pointer: coarse)').matches) return now === 'environment' ? 'user' : 'environment'
+  const all = (await navigator.mediaDevices.enumerateDevices()).filter(({ kind }) => kind === 'videoinput')
+  const at = typeof now === 'object' ? all.findIndex(({ deviceId }) => deviceId === now.deviceId) : 0
+  const next = all[(at + 1) % all.length]
+  return next === undefined ? now : { deviceId: next.deviceId }
+}
+
+interface Chosen {
+  seatId: string
+  isMuted: boolean
+  hasCamera: boolean
+}
+
+/** What was last chosen on this device, if at this seat: a reload, a second window or a new host switches nothing on. */
+function chosenAt(seatId: string, isQuiet: boolean): Chosen {
+  const last = JSON.parse(kept('room') ?? 'null') as Chosen | null
+  return last?.seatId === seatId ? last : { seatId, isMuted: isQuiet, hasCamera: true }
+}
+
+/** @param isQuiet many are there already: whoever comes in is muted */
+export function useDevices(connection: Connection, seatId: string, isQuiet: boolean) {
+  const [trouble, setTrouble] = useState<Partial<Record<Device, Trouble | undefined>>>({})
+  const [which, setWhich] = useState<Which>('user')
+  const chosen = useRef(chosenAt(seatId, isQuiet))
+  const choose = useCallback((change: Partial<Chosen>) => keep('room', JSON.stringify(Object.assign(chosen.current, change))), [])
+  const tried = useCallback(
+    (device: Device, work: Promise<void>) =>
+      work.then(
+        () => setTrouble((before) => ({ ...before, [device]: undefined })),
+        (error: Error) => setTrouble((before) => ({ ...before, [device]: troubles[error.name] ?? 'missing' })),
+      ),
+    [],
+  )
+  const show = (source: Source | null) => void tried('camera', connection.setPicture(source))
+  useEffect(() => {
+    choose({})
+    void tried('microphone', connection.setMuted(chosen.current.isMuted)).then(() =>
+      connection.view().state === 'ended' || !chosen.current.hasCamera ? undefined : tried('camera', connection.setPicture(camera())),
+    )
+  }, [connection, tried, choose])
+  return {
+    trouble,
+    isMirrored: which === 'user',
+    setMuted(isMuted: boolean) {
+      choose({ isMuted })
+      void tried('microphone', connection.setMuted(isMuted))
+    },
+    setCamera(hasCamera: boolean) {
+      choose({ hasCamera })
+      show(hasCamera ? camera(which) : null)
+    },
+    async turn() {
+      const next = await nextCamera(which)
+      setWhich(next)
+      if (chosen.current.hasCamera) show(camera(next))
+    },
+    // Whoever closes the browser's question has changed their mind: there is nothing to say.
+    share: () => void connection.setPicture(sharedScreen()).catch(() => {}),
+    /** The screen goes first, also where no camera can be opened in its place. */
+    stopSharing() {
+      show(null)
+      if (chosen.current.hasCamera) show(camera(which))
+    },
+  }
+}
+
+export type Devices = ReturnType<typeof useDevices>

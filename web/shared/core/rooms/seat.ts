@@ -1,0 +1,78 @@
+/** A seat in a room: what the platform says of the room, the connection to it, and what is done there. */
+import { useEffect, useState } from 'react'
+import type { z } from 'zod'
+import type { Operation, ReturnsOf } from '#contract/operation'
+import { getGrant, getRoom, type RoomView, type Seat as SeatShape } from '#contract/core/rooms'
+import { call, type Input, Problem } from '../../client.ts'
+import { useOperation } from '../../query.ts'
+import type { Connection, View } from '../../video/connection.ts'
+import { joinRoom } from '../../video/index.ts'
+
+export type Seat = z.output<typeof SeatShape>
+export type RoomNow = z.output<typeof RoomView>
+
+type Given = { params?: Record<string, string>; query?: object; body?: unknown }
+
+export const atSeat = <O extends Operation>({ seatId, key }: Seat, given: Given = {}) =>
+  ({ ...given, params: { seatId, ...given.params }, secret: key }) as unknown as Input<O>
+
+/** Somebody in a room, as its parts need it. */
+export interface Here {
+  seat: Seat
+  room: RoomNow
+  me: RoomNow['people'][number]
+  live: View
+  connection: Connection
+  /** Does something at this seat. @returns undefined when it was refused, which the room then says */
+  act: <O extends Operation>(operation: O, given?: Given) => Promise<ReturnsOf<O> | undefined>
+}
+
+/** The room says when it has changed; this is for a word that was lost, and for a ring that nobody answers. */
+const lookMilliseconds = 5000
+
+/** Connects for as long as the page shows it. */
+export function useSeat(seat: Seat) {
+  const [line, setLine] = useState<{ connection: Connection; live: View }>()
+  const [problem, setProblem] = useState<Problem>()
+  const isOver = line?.live.state === 'ended'
+  const asked = useOperation(getRoom, atSeat<typeof getRoom>(seat), { staleTime: 0, ...(!isOver && { refetchInterval: lookMilliseconds }) })
+  const { refetch, error } = asked
+  // What is remembered of an earlier visit may say that it has ended.
+  const room = asked.isFetchedAfterMount ? asked.data : undefined
+  useEffect(() => {
+    const connection = joinRoom({
+      grant: () =>
+        call(getGrant, atSeat<typeof getGrant>(seat)).then(
+          ({ grant }) => grant,
+          (refused: unknown) => {
+            if (refused instanceof Problem && [401, 404, 409].includes(refused.status)) return null
+            throw refused
+          },
+        ),
+      onMessage: (_data, from) => void (from === null && refetch()),
+    })
+    const look = () => setLine({ connection, live: connection.view() })
+    const stop = connection.subscribe(look)
+    look()
+    return () => {
+      stop()
+      connection.leave()
+    }
+  }, [seat, refetch])
+  const state = line?.live.state
+  useEffect(() => void (state !== 'connecting' && state !== undefined && refetch()), [state, refetch])
+  // Whatever the engine still allows: the platform's word ends it.
+  const isOut = asked.isFetchedAfterMount && (error ? [401, 404].includes(error.status) : room?.state !== 'OPEN')
+  const connection = line?.connection
+  useEffect(() => void (isOut && connection?.leave()), [isOut, connection])
+  const act: Here['act'] = (operation, given) => {
+    setProblem(undefined)
+    return call(operation, atSeat<typeof operation>(seat, given))
+      .catch((refused: Problem) => {
+        setProblem(refused)
+        return undefined
+      })
+      .finally(() => void refetch())
+  }
+  return { room, error, line, act, problem }
+}

@@ -1,0 +1,12 @@
+import { timeOf } from '../../dates.ts'
+
+/** `19:30–19:52, 20:05–`: from when to when somebody was in one room. A line that came back within a minute makes no gap. */
+export function showSpans(spans: readonly { from: string; until: string | null }[]): string {
+  const whole: { from: string; until: string | null }[] = []
+  for (const { from, until } of spans) {
+    const last = whole.at(-1)
+    if (last !== undefined && (last.until === null || Date.parse(from) - Date.parse(last.until) < 60_000)) last.until = until
+    else whole.push({ from, until })
+  }
+  return whole.map(({ from, until }) => `${timeOf(from)}–${until === null ? '' : timeOf(until)}`).join(', ')
+}

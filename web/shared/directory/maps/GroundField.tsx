@@ -1,0 +1,58 @@
+/** Answers a question for a spot or an outline: by tapping the map, or by typing degrees, which needs no map. */
+import { type ReactNode, useState } from 'react'
+import { groundAsText, groundIn, isEmpty, spotsIn } from '#procedures'
+import { useT } from '../../i18n.ts'
+import { AnswerMap } from './MapView.tsx'
+
+export interface GroundProps {
+  type: 'spot' | 'outline'
+  value: unknown
+  onChange: (value: unknown) => void
+}
+
+/** The rest ties the typed text to the label of its question. @param children further buttons */
+export function GroundField({
+  type,
+  area,
+  value,
+  onChange,
+  children,
+  ...rest
+}: GroundProps & { area: string | undefined; children?: ReactNode }) {
+  const t = useT()
+  const [typed, setTyped] = useState('')
+  const corners = spotsIn(value)
+  // What is being typed stays as it is typed, as long as it means the answer.
+  const text = groundAsText(groundIn(type, typed)) === groundAsText(value) ? typed : groundAsText(value)
+  return (
+    <div className="map-field">
+      <AnswerMap
+        label={t('shared.map.title')}
+        area={area}
+        answer={value}
+        onPick={(spot) => onChange(type === 'spot' ? spot : [...corners, spot])}
+      />
+      <textarea
+        {...rest}
+        rows={type === 'spot' ? 1 : 3}
+        value={text}
+        onChange={({ target }) => {
+          setTyped(target.value)
+          onChange(groundIn(type, target.value))
+        }}
+      />
+      <p className="quiet">{t(`shared.map.how.${type}`)}</p>
+      <div className="buttons">
+        {type === 'outline' && (
+          <button type="button" className="chip" disabled={corners.length === 0} onClick={() => onChange(corners.slice(0, -1))}>
+            {t('shared.map.undo')}
+          </button>
+        )}
+        <button type="button" className="chip" disabled={isEmpty(value)} onClick={() => onChange('')}>
+          {t('shared.map.clear')}
+        </button>
+        {children}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,44 @@
+/** What a map shows, projected and ready to be drawn. */
+import { type getMap, province } from '#contract/directory/maps'
+import type { ReturnsOf } from '#contract/operation'
+import type { Outline, Spot } from '#procedures'
+import { boxOf, flatOf } from './view.ts'
+
+export interface Mark {
+  id: string
+  spot: Spot
+  /** Each has a shape too: square, circle, triangle, diamond. */
+  tone: 'ok' | 'wait' | 'late' | 'accent'
+  name: string
+  /** For how many it stands. */
+  count?: number
+}
+
+function shapeOf(name: string, outlines: readonly Outline[]) {
+  const rings = outlines.map((ring) => ring.map(flatOf))
+  return { name, rings, ...boxOf(rings.flat()) }
+}
+
+export function sceneOf(map: ReturnsOf<typeof getMap> | undefined, marks: readonly Mark[] = []) {
+  const { grids = [], sites = [], boundaries = [], bases = [] } = map ?? {}
+  const tilesOf = bases.find(({ kind }) => kind === 'TILES')?.areaCode
+  const drawn = {
+    grids: grids.map(({ name, outline }) => shapeOf(name, [outline])),
+    boundaries: boundaries.map(({ name, rings, own }) => ({ ...shapeOf(name, rings), own })),
+    sites: sites.map(({ name, spot }) => ({ name, at: flatOf(spot) })),
+    marks: marks.map((mark) => ({ ...mark, at: flatOf(mark.spot) })),
+  }
+  const shapes = [...drawn.grids, ...drawn.boundaries.filter(({ own }) => own)]
+  const tiled = tilesOf === undefined ? [] : [flatOf([province.west, province.north]), flatOf([province.east, province.south])]
+  return {
+    ...drawn,
+    tilesOf,
+    approvals: [...new Set(bases.filter(({ kind }) => kind === 'TILES' || boundaries.length > 0).map(({ approval }) => approval))],
+    /** What is brought into sight. */
+    near: [...shapes.flatMap(({ rings }) => rings.flat()), ...[...drawn.sites, ...drawn.marks].map(({ at }) => at)],
+    /** What is brought into sight when there is nothing else. */
+    around: boundaries.length > 0 ? drawn.boundaries.flatMap(({ rings }) => rings.flat()) : tiled,
+  }
+}
+
+export type Scene = ReturnType<typeof sceneOf>

@@ -1,0 +1,91 @@
+/** 党小组: what both faces ask when a branch sets up one of its groups. */
+import { useState } from 'react'
+import { listGroups, putGroup } from '#contract/directory/groups'
+import type { ReturnsOf } from '#contract/operation'
+import { call, type Problem } from '../../client.ts'
+import { newId } from '../../device.ts'
+import { useSay, useT } from '../../i18n.ts'
+import { among, type Questions, useAnswers } from '../../questions.ts'
+import { useAction, useOperation } from '../../query.ts'
+
+export type Branch = ReturnsOf<typeof listGroups>
+export type Group = Branch['items'][number]
+
+export const useGroups = (organisationId: string) => useOperation(listGroups, { params: { organisationId } })
+
+/** Everybody's name, told apart from others who are called the same. */
+function useNames({ people }: Branch): Map<string, string> {
+  const say = useSay()
+  const t = useT()
+  return new Map(people.map(({ id, name, apart }) => [id, apart === null ? name : t('shared.groups.apart', { name, apart: say(apart) })]))
+}
+
+/** Who leads a group, if anybody does, and who is in it, in words. */
+export function useGroupWords(branch: Branch, { id, leaderId }: Group): { led: string | undefined; members: string } {
+  const t = useT()
+  const names = useNames(branch)
+  const members = branch.people.flatMap((person) => (person.groupId === id ? (names.get(person.id) ?? []) : []))
+  return {
+    led: leaderId === null ? undefined : t('shared.groups.ledBy', { name: names.get(leaderId) }),
+    members: members.length === 0 ? t('shared.groups.nobody') : members.join(t('shared.confirmers.and')),
+  }
+}
+
+/** What is being written about one group, or about a new one. @param onDone it is saved, or has ended */
+export function useGroupForm(organisationId: string, branch: Branch, group: Group | undefined, onDone: () => void) {
+  const t = useT()
+  const names = useNames(branch)
+  const putting = useAction(putGroup)
+  const [groupId] = useState(() => group?.id ?? newId())
+  const numbers = t('shared.groups.numbers').split(' ')
+  const usual = numbers
+    .map((number) => t('shared.groups.usual', { number }))
+    .find((each) => !branch.items.some((known) => known.name === each))
+  const idsIn = ({ people }: Pick<Branch, 'people'>) => people.filter((person) => person.groupId === groupId).map(({ id }) => id)
+  const { value: typed, change } = useAnswers(() => ({
+    name: group?.name ?? usual ?? '',
+    memberIds: idsIn(branch),
+    leaderId: group?.leaderId ?? '',
+    version: group?.version,
+  }))
+  const { name, memberIds, version } = typed
+  const leaderId = memberIds.includes(typed.leaderId) ? typed.leaderId : ''
+  /** Somebody else has changed it since: it is shown as it stands now, beside the sentence that says so. */
+  async function readAgain() {
+    const { items, people } = await call(listGroups, { params: { organisationId } })
+    const now = items.find(({ id }) => id === groupId)
+    change({ name: now?.name ?? name, memberIds: idsIn({ people }), leaderId: now?.leaderId ?? '', version: now?.version })
+  }
+  const put = (ended: boolean) =>
+    void putting
+      .run({ params: { organisationId, groupId }, body: { name, memberIds, leaderId: leaderId || null, ended, version } })
+      .then(onDone, ({ code }: Problem) => (code === 'STALE_VERSION' ? readAgain() : undefined))
+      .catch(() => {})
+  return {
+    value: { ...typed, leaderId },
+    change,
+    about: { name: { type: 'text', label: t('shared.groups.name'), longest: 40 } } satisfies Questions<typeof typed>,
+    led: {
+      leaderId: {
+        type: 'one of',
+        label: t('shared.groups.leader'),
+        hint: t('shared.groups.leaderHint'),
+        none: t('shared.groups.noLeader'),
+        ...among(memberIds.map((id) => [id, names.get(id) ?? ''])),
+      },
+    } satisfies Questions<typeof typed>,
+    wrong: (field: string) => putting.problem?.of(`body.${field}`),
+    memberIds,
+    setMemberIds: (ids: string[]) => change({ memberIds: ids }),
+    /** Everybody who may be chosen, with the group they would leave. */
+    people: branch.people.map(({ id, groupId: other }) => {
+      const from = other === groupId ? undefined : branch.items.find((each) => each.id === other)?.name
+      const shown = names.get(id) ?? ''
+      return { value: id, name: from === undefined ? shown : t('shared.groups.from', { name: shown, group: from }) }
+    }),
+    save: () => put(false),
+    end: () => put(true),
+    busy: putting.busy,
+    problem: putting.problem,
+  }
+}

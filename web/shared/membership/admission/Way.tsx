@@ -1,0 +1,220 @@
+/** The way of one person, for branch and committee: what comes next with its form, what else may be done, the papers, the steps. */
+import { useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { getAdmissionFile, motions as motionNames, paperMarks, putOnAgenda } from '#contract/membership/admission'
+import { takeStep } from '#contract/core/cases'
+import type { Answers, Carried, Form } from '#procedures'
+import { callForFile } from '../../client.ts'
+import { newId } from '../../device.ts'
+import { useT } from '../../i18n.ts'
+import { useAction } from '../../query.ts'
+import { useSession } from '../../session.tsx'
+import { useFile } from '../../download.ts'
+import { NextStep, Stages } from './Stages.tsx'
+import { type Admission, dayShown, type Face, question, shown, today } from './translations.ts'
+
+interface WayProps {
+  admission: Admission
+  face: Face
+}
+
+export function Way({ admission, face }: WayProps) {
+  const t = useT()
+  const { organisationName, stateWords, next, returned, resolved, facts, sums, stages } = admission
+  return (
+    <div className="admission">
+      <p className="quiet">{[organisationName, t(stateWords), ...facts.map(({ words, value }) => `${t(words)} ${value}`)].join(' · ')}</p>
+      {next !== null && (
+        <section className="admission-part">
+          <NextStep next={next} />
+          {returned !== null && <p className="late">{t('admission.returned', { reason: returned })}</p>}
+          {resolved !== null && <p className="inset">{t(resolved)}</p>}
+          <Acts admission={admission} face={face} />
+        </section>
+      )}
+      <Papers admission={admission} />
+      <Stages stages={stages} />
+      <details>
+        <summary>{t('admission.sums')}</summary>
+        {sums.map((sum) => (
+          <p key={sum.zh}>{t(sum)}</p>
+        ))}
+      </details>
+    </div>
+  )
+}
+
+/** What it waits for stands open when the page is. After a step the next does not, so that a second tap takes none. */
+function Acts({ admission, face }: WayProps) {
+  const t = useT()
+  const queries = useQueryClient()
+  const taking = useAction(takeStep)
+  const organisationId = useSession().post?.organisationId ?? ''
+  const { id: caseId, acts, seen, meeting } = admission
+  const main = acts.find((act) => act.main)
+  const [step, choose] = useState(main?.step)
+  const [entryId, setEntryId] = useState(newId)
+  const [done, setDone] = useState('')
+  const chosen = acts.find((act) => act.step === step)
+  const open = (which?: string) => {
+    taking.reset()
+    setDone('')
+    choose(which)
+  }
+  async function take({ step: taken, words }: Admission['acts'][number], answers: Answers, clear: () => void) {
+    try {
+      await taking.run({ params: { organisationId, caseId, entryId }, body: { step: taken, answers, seen } })
+    } catch {
+      // Said in the form. Somebody else may have been quicker: what holds now is shown.
+      return queries.invalidateQueries()
+    }
+    clear()
+    choose(undefined)
+    setEntryId(newId())
+    setDone(t('admission.done', { step: t(words) }))
+  }
+  const others = acts.filter((act) => act !== chosen && (act !== main || chosen !== undefined))
+  const isForMeeting = [12, 15, 23].includes(admission.next?.number ?? 0)
+  const planning = meeting !== null && <Meeting admission={admission} meeting={meeting} face={face} isNext={isForMeeting} />
+  return (
+    <>
+      {done !== '' && (
+        <p className="ok" role="status">
+          {done}
+        </p>
+      )}
+      {chosen !== undefined ? (
+        <face.Form
+          key={chosen.step}
+          form={chosen.form as unknown as Form<Carried>}
+          name={`${caseId}.${chosen.step}.${seen}`}
+          act={t(chosen.words)}
+          before={chosen.known}
+          busy={taking.busy}
+          problem={taking.problem}
+          organisationId={admission.organisationId}
+          onSend={(answers, clear) => void take(chosen, answers, clear)}
+          {...(chosen !== main && { onClose: () => open() })}
+        />
+      ) : (
+        main !== undefined && (
+          <button type="button" className="button" onClick={() => open(main.step)}>
+            {t(main.words)}
+          </button>
+        )
+      )}
+      {isForMeeting && chosen === undefined && planning}
+      {(others.length > 0 || (!isForMeeting && planning)) && (
+        <details open={others.some((act) => act.step === 'hold' || act.step === 'choose')}>
+          <summary>{t('admission.else')}</summary>
+          <div className="admission-acts">
+            {others.map((act) => (
+              <button key={act.step} type="button" className="button outline small" onClick={() => open(act.step)}>
+                {t(act.words)}
+              </button>
+            ))}
+            {!isForMeeting && planning}
+          </div>
+        </details>
+      )}
+    </>
+  )
+}
+
+const answered = (key: string, value: string): Carried => ['==', ['.', ['id', 'answers'], key], ['value', value]]
+
+/** @param isNext the step waits for a meeting; otherwise one may only be asked to cancel a probation */
+function Meeting({ admission, meeting, face, isNext }: WayProps & { meeting: NonNullable<Admission['meeting']>; isNext: boolean }) {
+  const t = useT()
+  const putting = useAction(putOnAgenda)
+  const { id: admissionId, organisationId, next } = admission
+  const { motions, gatherings, amiss } = meeting
+  const [on, free] = [gatherings.filter(({ isOn }) => isOn), gatherings.filter(({ isOn }) => !isOn)]
+  const [isOpen, setOpen] = useState(false)
+  const [newMeeting, setNewMeeting] = useState(newId)
+  const [first] = motions
+  const [day = ''] = [today(), next?.earliest?.day ?? ''].toSorted().toReversed()
+  const meetings = [...free.map((one) => [one.id, shown(`${dayShown(one.day)} ${one.title}`)]), ['new', shown(t('admission.meeting.new'))]]
+  const form: Form<Carried> = {
+    motion: question('admission.meeting.motion', 'one of', {
+      options: Object.fromEntries(motions.map((motion) => [motion, motionNames.words[motion]])),
+    }),
+    months: question('admission.meeting.months', 'number', { when: answered('motion', 'EXTEND'), between: [1, 99] }),
+    ...(free.length > 0 && { which: question('admission.meeting.which', 'one of', { options: Object.fromEntries(meetings) as never }) }),
+    day: question('admission.meeting.day', 'day', free.length > 0 ? { when: answered('which', 'new') } : {}),
+  }
+  async function put({ which = 'new', ...body }: Answers, clear: () => void) {
+    const gatheringId = which === 'new' ? newMeeting : (which as string)
+    await putting.run({ params: { organisationId, admissionId, gatheringId }, body: body as never })
+    clear()
+    setOpen(false)
+    setNewMeeting(newId())
+  }
+  return (
+    <section>
+      {amiss !== null && <p className="late">{t(amiss)}</p>}
+      {isNext && <p className="quiet">{t('admission.meeting.how')}</p>}
+      {on.map(({ id, title, day: heldOn }) => (
+        <face.Link key={id} href={`/meetings/${organisationId}/${id}`}>
+          {t('admission.meeting.isOn', { title, day: dayShown(heldOn) })}
+        </face.Link>
+      ))}
+      {first !== undefined &&
+        (isOpen || (isNext && on.length === 0) ? (
+          <face.Form
+            form={form}
+            name={`${admissionId}.meeting.${admission.seen}`}
+            act={t('admission.meeting.put')}
+            before={{ motion: first, which: free[0]?.id ?? 'new', day }}
+            busy={putting.busy}
+            problem={putting.problem}
+            onSend={(answers, clear) => void put(answers, clear).catch(() => {})}
+            {...(isOpen && { onClose: () => setOpen(false) })}
+          />
+        ) : (
+          (!isNext || motions.length > 1) && (
+            <button type="button" className="button outline small" onClick={() => setOpen(true)}>
+              {t(isNext ? 'admission.meeting.put' : 'admission.meeting.cancelling')}
+            </button>
+          )
+        ))}
+    </section>
+  )
+}
+
+function Papers({ admission: { id: admissionId, organisationId, papers } }: Pick<WayProps, 'admission'>) {
+  const t = useT()
+  const { take, taking, problem } = useFile((paper: string) =>
+    callForFile(getAdmissionFile, { params: { organisationId, admissionId }, query: paper === '' ? {} : { paper } }),
+  )
+  return (
+    <section className="admission-part">
+      <h2>{t('admission.papers')}</h2>
+      {papers.some(({ stands }) => stands === 'MISSING') && <p className="quiet">{t('admission.lacksHow')}</p>}
+      <ul className="admission-lines">
+        {papers.map(({ paper, words, stands, printed }) => (
+          <li key={paper}>
+            <span>{t(words)}</span>
+            {printed ? (
+              <button
+                type="button"
+                className="button outline small"
+                aria-label={t('admission.printOne', { paper: t(words) })}
+                disabled={taking === paper}
+                onClick={() => take(paper)}
+              >
+                {t('admission.print')}
+              </button>
+            ) : (
+              <span className={stands === 'MISSING' ? 'flag late' : 'quiet'}>{t(paperMarks.words[stands])}</span>
+            )}
+          </li>
+        ))}
+      </ul>
+      <button type="button" className="button outline" disabled={taking === ''} onClick={() => take('')}>
+        {t('admission.whole')}
+      </button>
+      {problem && <p role="alert">{problem.message}</p>}
+    </section>
+  )
+}

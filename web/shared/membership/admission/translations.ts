@@ -1,0 +1,78 @@
+/** Words and styles of 发展党员 come with its pages, not with the first visit. */
+import type { ComponentType, ReactNode } from 'react'
+import type { getAdmission, listAdmissions } from '#contract/membership/admission'
+import type { ReturnsOf } from '#contract/operation'
+import type { Answers, Carried, Field, Form } from '#procedures'
+import type { Problem } from '../../client.ts'
+import { dayOf, showDay } from '../../dates.ts'
+import { addWords, currentLanguage, word } from '../../i18n.ts'
+import en from './i18n/admission.en.json'
+import zh from './i18n/admission.zh.json'
+import './admission.css'
+
+addWords({ admission: zh }, { admission: en })
+
+export type Admission = ReturnsOf<typeof getAdmission>
+export type Board = ReturnsOf<typeof listAdmissions>
+export type Row = Board['items'][number]
+
+export interface FormProps {
+  form: Form<Carried>
+  /** By which what is typed is found again. */
+  name: string
+  act: string
+  before: Answers
+  busy: boolean
+  problem: Problem | null
+  onSend: (answers: Answers, clear: () => void) => void
+  onClose?: () => void
+  /** Whose members may be named. */
+  organisationId?: string
+}
+
+/** What phone and console each do in their own way. */
+export interface Face {
+  Form: ComponentType<FormProps>
+  Link: ComponentType<{ href: string; children: ReactNode }>
+}
+
+/** A text of the page where a form expects both languages. */
+export const shown = (text: string) => ({ zh: text, en: text })
+
+/** A question that is no step of the procedure. */
+export const question = (key: string, type: Field['type'], more: Partial<Field<Carried>> = {}): Field<Carried> => ({
+  words: shown(word(key)),
+  type,
+  ...more,
+})
+
+export const today = (): string => dayOf(new Date())
+
+export const dayShown = (day: string): string => showDay(day, currentLanguage())
+
+export const stepInWords = ({ number, words }: Pick<NonNullable<Row['next']>, 'number' | 'words'>): string =>
+  word('admission.step', { number, words: word(words) })
+
+/** Namesakes are told apart as on the agenda of a meeting. */
+export const nameAmong = (row: Row, all: readonly Row[]): string =>
+  all.some(({ name, memberId }) => name === row.name && memberId !== row.memberId) ? word('admission.tagged', row) : row.name
+
+/** The days that matter now: from when, while that is still ahead, and until when. */
+export const daysOf = ({ next }: Row): string =>
+  [
+    next?.earliest && (next.earliest.day > today() || next.ahead !== null)
+      ? word('admission.from', { day: dayShown(next.earliest.day) })
+      : '',
+    next?.latest ? word('admission.until', { day: dayShown(next.latest.day) }) : '',
+    next?.ahead ? word(next.ahead) : '',
+  ]
+    .filter(Boolean)
+    .join(' · ')
+
+export function lacking({ missing }: Row): string {
+  const [first, ...others] = missing.map((paper) => word(paper))
+  if (first === undefined) return ''
+  return others.length === 0
+    ? word('admission.lacks', { papers: first })
+    : word('admission.lacksMany', { paper: first, count: missing.length })
+}

@@ -1,0 +1,149 @@
+/** The dues of one member as they and their fee clerk read them: the sum explained, the months, the entries. */
+import type { ReactNode } from 'react'
+import type { z } from 'zod'
+import { categories, type DuesAccount, type DuesEntry, type DuesPublication, entryKinds, uses, ways } from '#contract/membership/dues'
+import { showDay } from '../../dates.ts'
+import { useLanguage, useT } from '../../i18n.ts'
+import { months, thisMonth, yuan } from './translations.ts'
+
+export type Account = z.output<typeof DuesAccount>
+export type Entry = z.output<typeof DuesEntry>
+
+export function Assessed({ account: { assessments, reliefs } }: { account: Account }) {
+  const t = useT()
+  const language = useLanguage()
+  const [latest, ...earlier] = assessments
+  if (latest === undefined) return <p className="card">{t('dues.notAssessed')}</p>
+  const setBy = ({ from, byName, on, reason }: typeof latest) =>
+    `${t('dues.setBy', { month: months(from), name: byName, day: showDay(on, language) })} ${reason}`
+  return (
+    <section className="card">
+      <h2>{t('dues.how')}</h2>
+      <p>
+        <b>{t('dues.monthly', { amount: yuan(latest.monthly) })}</b> · {t(categories.words[latest.category])}
+      </p>
+      <p>{t(latest.sentence)}</p>
+      <p className="quiet">{setBy(latest)}</p>
+      {reliefs.map(({ from, until, monthly }) => (
+        <p key={`${from} ${until} ${monthly}`} className="inset">
+          {t(monthly === 0 ? 'dues.exempt' : 'dues.reduced', { months: months(from, until), amount: yuan(monthly) })}
+        </p>
+      ))}
+      {earlier.length > 0 && (
+        <details>
+          <summary>{t('dues.earlier')}</summary>
+          {earlier.map((each) => (
+            <p key={`${each.on} ${each.from} ${each.fen} ${each.reason}`} className="inset">
+              {t(each.sentence)}
+              <small>{setBy(each)}</small>
+            </p>
+          ))}
+        </details>
+      )}
+    </section>
+  )
+}
+
+export function Months({ account }: { account: Account }) {
+  const t = useT()
+  const shown = account.months.filter(({ month, paid }) => month <= thisMonth() || paid !== 0).toReversed()
+  const hasMoved = new Set(shown.map(({ home }) => home)).size > 1
+  const stands = ({ due, paid }: (typeof shown)[number]) => {
+    if (paid > due) return t('dues.month.over', { amount: yuan(paid - due) })
+    if (due === 0) return t('dues.month.free')
+    return paid === due ? t('dues.month.paid', { amount: yuan(paid) }) : t('dues.month.open', { amount: yuan(due - paid) })
+  }
+  return [...Map.groupBy(shown, ({ month }) => month.slice(0, 4))].map(([year, ofYear], n) => (
+    <details key={year} className="card dues-year" open={n === 0}>
+      <summary>{t('dues.monthsOf', { year })}</summary>
+      <ul className="dues-lines">
+        {ofYear.map((each) => (
+          <li key={each.month} className="dues-line">
+            <span>
+              {months(each.month)}
+              {hasMoved && <small>{each.home}</small>}
+            </span>
+            <span className={each.paid < each.due ? 'wait' : 'ok'}>{stands(each)}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  ))
+}
+
+/** @param named with whose each is @param renderActs what can be done with one */
+export function Entries({
+  entries,
+  named = false,
+  renderActs,
+}: {
+  entries: readonly Entry[]
+  named?: boolean
+  renderActs: (entry: Entry) => ReactNode
+}) {
+  const t = useT()
+  const language = useLanguage()
+  return (
+    <ul className="dues-lines">
+      {entries.map((entry) => {
+        const { id, kind, name, on, fen, way, use, through, note, byName, reverses, reversed } = entry
+        const paid = entry.months.filter((part) => part.fen > 0 === (reverses === null))
+        const what = [
+          reverses !== null && t('dues.reversal'),
+          named && name,
+          paid[0] && months(paid[0].month, paid.at(-1)?.month),
+          t(use === null ? entryKinds.words[kind] : uses.words[use]),
+        ]
+        const more = [showDay(on, language), way && t(ways.words[way]), through && t('dues.through', { name: through }), byName, note]
+        return (
+          <li key={id}>
+            <div className="dues-line">
+              <span>
+                {what.filter(Boolean).join(' ')}
+                <small>{more.filter(Boolean).join(' · ')}</small>
+              </span>
+              <b>{reversed ? t('dues.reversed', { amount: yuan(fen) }) : yuan(fen)}</b>
+            </div>
+            <div className="dues-acts">{renderActs(entry)}</div>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+export function Published({ year, children }: { year: z.output<typeof DuesPublication>; children?: ReactNode }) {
+  const t = useT()
+  const language = useLanguage()
+  const lines = [
+    [t('dues.year.opening'), year.opening] as const,
+    ...entryKinds.flatMap((kind) =>
+      year.kinds[kind] === 0
+        ? []
+        : [
+            [
+              t(kind === 'REMITTED' || kind === 'USED' ? 'dues.year.out' : 'dues.year.in', { kind: t(entryKinds.words[kind]) }),
+              year.kinds[kind],
+            ] as const,
+          ],
+    ),
+    ...uses.flatMap((use) => (year.uses[use] ? [[t('dues.year.ofIt', { use: t(uses.words[use]) }), year.uses[use]] as const] : [])),
+    [t('dues.year.closing'), year.closing] as const,
+  ]
+  return (
+    <section className="card">
+      <h2>{t('dues.year.title', { name: year.organisationName, year: year.year })}</h2>
+      <ul className="dues-lines">
+        {lines.map(([words, fen]) => (
+          <li key={words} className="dues-line">
+            <span>{words}</span>
+            <span>{yuan(fen)}</span>
+          </li>
+        ))}
+      </ul>
+      {year.withheld && <p className="quiet">{t('dues.year.withheld')}</p>}
+      <p className="quiet">{t('dues.year.by', { name: year.byName, day: showDay(year.on, language) })}</p>
+      {children}
+    </section>
+  )
+}

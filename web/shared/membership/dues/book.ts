@@ -1,0 +1,23 @@
+import type { z } from 'zod'
+import type { DuesBook } from '#contract/membership/dues'
+import { monthAfter } from '#rules'
+import { word } from '../../i18n.ts'
+import { months } from './translations.ts'
+
+export type Book = z.output<typeof DuesBook>
+export type Payer = Book['people'][number]
+
+export interface InBook {
+  book: Book
+  organisationId: string
+}
+
+/** 王伟, or 王伟（1962年生）where there are two. */
+export const nameOf = ({ name, apart }: Payer): string => (apart === null ? name : word('dues.apart', { name, apart: word(apart) }))
+
+/** Months to choose from, the latest first. */
+export function monthOptions(first: string, last: string): [string, string][] {
+  const options: [string, string][] = []
+  for (let month = last; month >= first; month = monthAfter(month, -1)) options.push([month, months(month)])
+  return options
+}

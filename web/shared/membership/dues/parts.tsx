@@ -1,0 +1,120 @@
+/** What the pages of the dues are put together from, on the phone and on the console alike. */
+import { type ReactNode, useState } from 'react'
+import type { Operation } from '#contract/operation'
+import { callForFile, type Input, type Problem } from '../../client.ts'
+import { newId } from '../../device.ts'
+import { useT } from '../../i18n.ts'
+import { useWork } from '../../query.ts'
+import { useFile } from '../../download.ts'
+
+export function Refused({ problem }: { problem: Problem | null }) {
+  if (problem === null) return null
+  return (
+    <p className="bad" role="alert">
+      {problem.fields[0]?.message ?? problem.message}
+    </p>
+  )
+}
+
+interface AskProps {
+  label: string
+  /** In a form that reads its own fields; otherwise `onChange` is told. */
+  name?: string
+  value?: string
+  onChange?: (value: string) => void
+  options?: readonly (readonly [value: string, words: string])[]
+  type?: 'money' | 'digits' | 'date'
+  optional?: boolean
+}
+
+export function Ask({ label, name, value, onChange, options, type, optional = false }: AskProps) {
+  const t = useT()
+  const control = {
+    name,
+    required: !optional,
+    ...(onChange === undefined
+      ? { defaultValue: value }
+      : { value, onChange: ({ target }: { target: { value: string } }) => onChange(target.value) }),
+  }
+  const kinds = {
+    money: { inputMode: 'decimal', pattern: String.raw`\s*\p{Nd}{1,8}([.\u3002\uFF0E]\p{Nd}{0,2})?\s*`, title: t('dues.amountIs') },
+    digits: { inputMode: 'numeric' },
+    date: { type: 'date' },
+  } as const
+  return (
+    <label className="dues-ask">
+      <span>{label}</span>
+      {options === undefined ? (
+        <input {...control} {...(type && kinds[type])} autoComplete="off" />
+      ) : (
+        <select {...control}>
+          {options.map(([each, words]) => (
+            <option key={each} value={each}>
+              {words}
+            </option>
+          ))}
+        </select>
+      )}
+    </label>
+  )
+}
+
+interface SendingProps {
+  act: string
+  ready?: boolean
+  /** @param said what stands in the field of a name @param id the same until it was taken, so that sending twice writes once */
+  send: (said: (name: string) => string, id: string) => Promise<unknown>
+  onDone?: () => void
+  children?: ReactNode
+}
+
+/** Fields, and the button that sends them. */
+export function Sending({ act, ready = true, send, onDone, children }: SendingProps) {
+  const [id, setId] = useState(newId)
+  const { run, busy, problem } = useWork((fields: FormData) => send((name) => (fields.get(name) as string | null)?.trim() ?? '', id))
+  const beginAnew = () => {
+    setId(newId())
+    onDone?.()
+  }
+  return (
+    <form
+      key={id}
+      onSubmit={(event) => {
+        event.preventDefault()
+        run(new FormData(event.currentTarget)).then(beginAnew, () => {})
+      }}
+    >
+      {children}
+      <Refused problem={problem} />
+      <button type="submit" className="button" disabled={busy || !ready}>
+        {act}
+      </button>
+    </form>
+  )
+}
+
+/** What is seldom needed: its fields are there once it is opened, and it closes when they are taken. */
+export function Seldom({ title, ...sending }: SendingProps & { title: string }) {
+  const [open, setOpen] = useState(false)
+  return (
+    <details open={open} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{title}</summary>
+      {open && <Sending {...sending} onDone={() => setOpen(false)} />}
+    </details>
+  )
+}
+
+/** A file, by one press. @param of what tells it from others of its name, for those who listen */
+export function Take<O extends Operation>(props: { words: string; of?: string; operation: O; input: Input<O> }) {
+  const { words, of, operation, input } = props
+  const { take, taking, problem } = useFile<true>(() => callForFile(operation, input))
+  return (
+    <>
+      <button type="button" className="text" disabled={taking} onClick={() => take(true)}>
+        {words}
+        <span className="unseen">{of}</span>
+      </button>
+      <Refused problem={problem} />
+    </>
+  )
+}

@@ -1,0 +1,120 @@
+/** Candidates are named by the organisation and approved by its superior, together with those who are not to be expected. */
+import { useState } from 'react'
+import { electedOffices, exclusionReasons } from '#contract/membership/elections'
+import { leastCandidates, type Slate, slateAmiss, type When } from '#rules'
+import { dayOf } from '../../dates.ts'
+import { useT } from '../../i18n.ts'
+import { Form, Line, One, type Sending, Some, Sums } from './controls.tsx'
+import { called, type Election } from './translations.ts'
+
+export function Nominating({ election, when, sending }: { election: Election; when: When; sending: Sending }) {
+  const t = useT()
+  const { course, day, names, nomination, left } = election
+  const { committee, elected, open, plan } = course
+  const heads = [plan.leader, ...elected.flatMap(({ office, memberId }) => (office === 'MEMBER' ? [] : [memberId]))]
+  const [pressed, setPressed] = useState<Slate>(() => {
+    const before = (office: keyof Slate) =>
+      nomination?.candidates[office].filter((id) => !left.some(({ memberId }) => memberId === id)) ?? []
+    return { MEMBER: before('MEMBER'), SECRETARY: before('SECRETARY'), DEPUTY: before('DEPUTY') }
+  })
+  const [reasons, setReasons] = useState<Record<string, string>>(() =>
+    Object.fromEntries(nomination?.exclusions.map(({ memberId, reason }) => [memberId, reason]) ?? []),
+  )
+  const members = open.MEMBER === 0 ? [] : day.electable.filter((id) => !committee?.includes(id))
+  const leaders = day.electable.filter(
+    (id) => !heads.includes(id) && (committee === null || committee.includes(id) || (members.includes(id) && pressed.MEMBER.includes(id))),
+  )
+  const among = { MEMBER: members, SECRETARY: open.SECRETARY === 0 ? [] : leaders, DEPUTY: open.DEPUTY === 0 ? [] : leaders }
+  const chosen = (office: keyof Slate) => pressed[office].filter((id) => among[office].includes(id))
+  const candidates = { MEMBER: chosen('MEMBER'), SECRETARY: chosen('SECRETARY'), DEPUTY: chosen('DEPUTY') }
+  const others = day.electable.filter((id) => !Object.values(candidates).flat().includes(id))
+  const exclusions = others.flatMap((memberId) => (memberId in reasons ? [{ memberId, reason: reasons[memberId] ?? '' }] : []))
+  const fault = slateAmiss(course, candidates, day.electable, when)
+  const need = leastCandidates(open.MEMBER, when).need
+  return (
+    <Form {...sending} answers={fault === undefined ? { slate: { candidates, exclusions } } : null}>
+      {electedOffices.map(
+        (office) =>
+          among[office].length > 0 && (
+            <Some
+              key={office}
+              label={t(`elections.nominate.${office}`, { need, chosen: candidates.MEMBER.length })}
+              ids={among[office]}
+              names={names}
+              numbered={office !== 'MEMBER'}
+              chosen={candidates[office]}
+              onChange={(ids) => setPressed({ ...pressed, [office]: ids })}
+            />
+          ),
+      )}
+      <Sums sums={[fault]} />
+      <details open={exclusions.length > 0 || undefined}>
+        <summary>{t('elections.nominate.cannotCome')}</summary>
+        <div className="stack">
+          <Some
+            label={t('elections.nominate.whom')}
+            ids={others}
+            names={names}
+            chosen={exclusions.map(({ memberId }) => memberId)}
+            onChange={(ids) => setReasons(Object.fromEntries(ids.map((id) => [id, reasons[id] ?? ''])))}
+          />
+          {exclusions.map(({ memberId, reason }) => (
+            <One
+              key={memberId}
+              label={t('elections.nominate.why', { name: names[memberId] })}
+              required
+              ids={exclusionReasons}
+              names={Object.fromEntries(exclusionReasons.map((one) => [one, t(exclusionReasons.words[one])]))}
+              chosen={reason}
+              onChange={(one) => setReasons({ ...reasons, [memberId]: one })}
+            />
+          ))}
+        </div>
+      </details>
+    </Form>
+  )
+}
+
+export function SlateFacts({ election, slate }: { election: Election; slate: Slate }) {
+  const t = useT()
+  return (
+    <dl className="facts">
+      {electedOffices.map(
+        (office) =>
+          slate[office].length > 0 && (
+            <div key={office}>
+              <dt>{t(electedOffices.words[office])}</dt>
+              <dd>{called(election, slate[office])}</dd>
+            </div>
+          ),
+      )}
+    </dl>
+  )
+}
+
+export function Consenting({ election, sending }: { election: Election; sending: Sending }) {
+  const t = useT()
+  const { nomination, names, obstacles } = election
+  const asked = nomination?.exclusions ?? []
+  const [excluded, setExcluded] = useState(asked.map(({ memberId }) => memberId))
+  const [on, setOn] = useState(() => dayOf(new Date()))
+  return (
+    <Form {...sending} answers={obstacles.length > 0 ? null : { consent: { on, excluded } }}>
+      <h2>{t('elections.candidates')}</h2>
+      {nomination && <SlateFacts election={election} slate={nomination.candidates} />}
+      {asked.length > 0 && (
+        <Some
+          label={t('elections.consent.excluded')}
+          ids={asked.map(({ memberId }) => memberId)}
+          names={Object.fromEntries(
+            asked.map(({ memberId, reason }) => [memberId, `${names[memberId]} · ${t(exclusionReasons.words[reason])}`]),
+          )}
+          chosen={excluded}
+          onChange={setExcluded}
+        />
+      )}
+      <Line label={t('elections.consent.on')} type="date" value={on} onChange={setOn} />
+      <Sums sums={obstacles} isBad />
+    </Form>
+  )
+}

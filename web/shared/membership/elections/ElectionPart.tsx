@@ -1,0 +1,142 @@
+/** Beside the case of an election: what comes next, who stands, what was counted, and the papers. */
+import type { ComponentType } from 'react'
+import { getCaseFile } from '#contract/core/caseDocuments'
+import { dropOutReasons, exclusionReasons, getElection, getElectionPaper } from '#contract/membership/elections'
+import { judgeCount, type Slate, type When } from '#rules'
+import { Attachments } from '../../core/cases/Attachments.tsx'
+import { type CaseShown, latestTo } from '../../core/cases/said.ts'
+import { callForFile } from '../../client.ts'
+import { useSay, useT } from '../../i18n.ts'
+import type { PlaceLinkProps } from '../../PlaceLink.tsx'
+import { useOperation } from '../../query.ts'
+import { useSession } from '../../session.tsx'
+import { Failed, Loading } from '../../states.tsx'
+import { useFile } from '../../download.ts'
+import { SlateFacts } from './Candidates.tsx'
+import { Sums } from './controls.tsx'
+import { called, type Election, roundInWords } from './translations.ts'
+
+interface PartProps {
+  organisationId: string
+  whole: CaseShown
+  PlaceLink: ComponentType<PlaceLinkProps>
+}
+
+/** Read anew after each step, whoever took it. */
+export const ElectionPart = (props: PartProps) => <Part key={props.whole.entries.length} {...props} />
+
+function Part({ organisationId, whole, PlaceLink }: PartProps) {
+  const t = useT()
+  const say = useSay()
+  const { post } = useSession()
+  const params = { organisationId, caseId: whole.id }
+  const { data: election, error, refetch } = useOperation(getElection, { params, query: {} }, { staleTime: 0 })
+  const papers = useFile((paper: string) => callForFile(getElectionPaper, { params, query: { paper } }))
+  if (election === undefined) return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
+  const { course, nomination, names, sheets, left, obstacles, day, consented } = election
+  const { round, elected } = course
+  const slate = whole.state === 'NOMINATED' ? nomination?.candidates : round && course.slate
+  const seated = (office: keyof Slate) => elected.flatMap((one) => (one.office === office ? [one.memberId] : []))
+  const meetOn = String(whole.entries[0]?.answers['meetOn'])
+  const isToPlan = whole.state === 'MEETING' && day.gathering === null && post?.organisationId === whole.organisationId
+  const isAdvised = whole.state === 'REPORTED' || (sheets.length === 0 && nomination === null)
+  return (
+    <div className="election stack">
+      {whole.end === null && (
+        <section className="card">
+          {round !== null && whole.state !== 'NOMINATED' && <h2>{roundInWords(round)}</h2>}
+          <p>{t(`elections.now.${whole.state}`)}</p>
+          {isToPlan && meetOn >= day.on && (
+            <PlaceLink href={`/meetings/plan?kind=GENERAL_MEETING&day=${meetOn}`}>{t('elections.toPlan')}</PlaceLink>
+          )}
+          <Sums sums={obstacles.length > 0 ? obstacles : isAdvised ? election.advice : []} isBad={obstacles.length > 0} />
+        </section>
+      )}
+      {elected.length > 0 && (
+        <section className="card">
+          <h2>{t('elections.elected')}</h2>
+          <SlateFacts election={election} slate={{ MEMBER: seated('MEMBER'), SECRETARY: seated('SECRETARY'), DEPUTY: seated('DEPUTY') }} />
+        </section>
+      )}
+      {slate && (
+        <section className="card">
+          <h2>{t('elections.candidates')}</h2>
+          <SlateFacts election={election} slate={slate} />
+          {nomination?.exclusions.map(({ memberId, reason }) => (
+            <p key={memberId} className="quiet">
+              {t(
+                whole.state === 'NOMINATED'
+                  ? 'elections.excluded.asked'
+                  : consented.includes(memberId)
+                    ? 'elections.excluded.agreed'
+                    : 'elections.excluded.refused',
+                { name: names[memberId], why: t(exclusionReasons.words[reason]) },
+              )}
+            </p>
+          ))}
+        </section>
+      )}
+      <section className="card">
+        <h2>{t('elections.papers')}</h2>
+        <div className="chips">
+          {election.papers.map(({ paper, words }) => (
+            <button
+              key={paper}
+              type="button"
+              className="button outline small"
+              disabled={papers.taking !== undefined}
+              onClick={() => papers.take(paper)}
+            >
+              {say(words)}
+            </button>
+          ))}
+        </div>
+        {papers.problem && (
+          <p className="bad" role="alert">
+            {papers.problem.message}
+          </p>
+        )}
+        <Attachments
+          answers={latestTo(whole.entries, 'signed')}
+          fetch={(fileId) => callForFile(getCaseFile, { params: { ...params, fileId } })}
+        />
+      </section>
+      {left.map(({ memberId, reason }) => (
+        <p key={`${memberId} ${reason}`} className="card wait-edge">
+          {t('elections.left', { name: called(election, [memberId]), why: t(dropOutReasons.words[reason]) })}
+        </p>
+      ))}
+      {sheets.toReversed().map((sheet) => (
+        <Counted key={sheet.entryId} election={election} sheet={sheet} when={{ on: whole.openedOn, at: whole.county }} />
+      ))}
+    </div>
+  )
+}
+
+function Counted({
+  election,
+  sheet: { round, sitting, tally, struck, notes },
+  when,
+}: {
+  election: Election
+  sheet: Election['sheets'][number]
+  when: When
+}) {
+  const t = useT()
+  const say = useSay()
+  const { lines, sums, isVoid } = judgeCount(round, sitting, tally, when)
+  return (
+    <section className="card">
+      <h2>
+        {roundInWords(round)} {struck && <span className="flag late">{t('elections.struck')}</span>}
+      </h2>
+      {lines.map(({ memberId, agree, result, why }) => (
+        <p key={memberId} className="apart">
+          <span>{t('elections.votes', { name: election.names[memberId], votes: agree })}</span>
+          <span className={result === 'ELECTED' && !struck ? 'ok' : 'quiet'}>{say(why)}</span>
+        </p>
+      ))}
+      <Sums sums={[...notes, ...sums]} isBad={isVoid} />
+    </section>
+  )
+}

@@ -1,0 +1,204 @@
+/** The steps of an election that have forms of their own. */
+import { type ComponentType, useEffect, useState } from 'react'
+import { takeStep } from '#contract/core/cases'
+import { dropOutReasons, getElection } from '#contract/membership/elections'
+import { seatRoles } from '#contract/directory/organisations'
+import { judgeSitting, tellersAmiss, tellersAmong, type When } from '#rules'
+import type { CaseShown } from '../../core/cases/said.ts'
+import { newId } from '../../device.ts'
+import { useSay, useT } from '../../i18n.ts'
+import { keepDraft } from '../../offline/drafts.ts'
+import type { PlaceLinkProps } from '../../PlaceLink.tsx'
+import { useAction, useOperation } from '../../query.ts'
+import { useSession } from '../../session.tsx'
+import { Failed, Loading } from '../../states.tsx'
+import { Consenting, Nominating } from './Candidates.tsx'
+import { Figure, Form, Line, One, type Sending, Some, Sums } from './controls.tsx'
+import { Counting } from './Counting.tsx'
+import { called, type Election } from './translations.ts'
+
+interface StepProps {
+  organisationId: string
+  whole: CaseShown
+  step: CaseShown['steps'][number]
+  PlaceLink: ComponentType<PlaceLinkProps>
+  onDone: () => void
+}
+
+export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }: StepProps) {
+  const say = useSay()
+  const { accountId } = useSession().me
+  // What was typed is typed upon what was seen then.
+  const [{ entryId, seen }] = useState(() => ({ entryId: newId(), seen: whole.entries.length }))
+  const [on, setOn] = useState<string>()
+  const params = { organisationId, caseId: whole.id }
+  const asked = useOperation(
+    getElection,
+    { params, query: { on: on || undefined } },
+    { keep: true, staleTime: 0, ...(step.form === 'sitting' && { refetchInterval: 5000 }) },
+  )
+  const { run, busy, problem } = useAction(takeStep)
+  // This step or another has been taken: what holds now is read first.
+  useEffect(() => void (whole.entries.length !== seen && onDone()), [whole.entries.length, seen, onDone])
+  const election = asked.data
+  if (election === undefined) return asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />
+  const draft = `election.${whole.id}.${seen}`
+  async function send(answers: Record<string, unknown>) {
+    try {
+      await run({ params: { ...params, entryId }, body: { step: step.step, answers, seen } })
+    } catch {
+      // Said above the button.
+      return
+    }
+    keepDraft(accountId, draft, null)
+    onDone()
+  }
+  const shared = {
+    election,
+    when: { on: whole.openedOn, at: whole.county },
+    sending: { act: say(step.words), busy, problem, send: (answers: Record<string, unknown>) => void send(answers) },
+  }
+  const { round, sitting } = election.course
+  if (step.form === 'slate') return <Nominating {...shared} />
+  if (step.form === 'consent') return <Consenting {...shared} />
+  if (step.form === 'duties') return <Reporting {...shared} />
+  if (step.form === 'leaving') return <Leaving {...shared} />
+  if (step.form === 'sitting')
+    return <Meeting {...shared} on={on ?? election.day.on} onDay={setOn} PlaceLink={PlaceLink} at={whole.organisationId ?? ''} />
+  // Once it is sent, the next ballot is not shown in its place.
+  return round === null || sitting === null || whole.entries.length !== seen ? (
+    <Loading />
+  ) : (
+    <Counting {...shared} round={round} sitting={sitting} draft={draft} />
+  )
+}
+
+interface FormProps {
+  election: Election
+  when: When
+  sending: Sending
+}
+
+/** Heads are counted: from the roll of the day's gathering, else by pressing those who have not come. */
+function Meeting({
+  election,
+  when,
+  sending,
+  on,
+  onDay,
+  PlaceLink,
+  at,
+}: FormProps & Pick<StepProps, 'PlaceLink'> & { on: string; onDay: (day: string) => void; at: string }) {
+  const t = useT()
+  const { course, day, names } = election
+  const isGeneral = course.round?.body === 'MEETING'
+  const consented = isGeneral ? election.consented : []
+  const [absent, setAbsent] = useState(consented)
+  const [agree, setAgree] = useState('')
+  const [pressed, setPressed] = useState<{ scrutineers?: string[]; counters?: string[] }>({})
+  const present = day.electors.filter((id) => (day.gathering === null ? !absent.includes(id) : day.gathering.present.includes(id)))
+  const { met, away, sums } = judgeSitting({ electors: day.electors, present, consented, agree: Number(agree) }, when)
+  const able = tellersAmong(course, present, day.electable)
+  const scrutineers = (pressed.scrutineers ?? (able.length === 1 ? able : [])).filter((id) => able.includes(id))
+  const others = able.filter((id) => !scrutineers.includes(id))
+  const counters = (pressed.counters ?? []).filter((id) => others.includes(id))
+  const fault = tellersAmiss({ scrutineers, counters }, able, when)
+  return (
+    <Form
+      {...sending}
+      act={t('elections.meet.send')}
+      answers={met && fault === undefined ? { sitting: { on, absent, agree: Number(agree), scrutineers, counters } } : null}
+    >
+      <Line label={t(isGeneral ? 'elections.meet.general' : 'elections.meet.committee')} type="date" value={on} onChange={onDay} />
+      {day.gathering === null ? (
+        <Some label={t('elections.meet.absent')} ids={day.electors} names={names} chosen={absent} onChange={setAbsent} />
+      ) : (
+        <p>
+          {t('elections.meet.byRoll', { title: day.gathering.title })}{' '}
+          <PlaceLink href={`/meetings/${at}/${day.gathering.id}`}>{t('elections.meet.toRoll')}</PlaceLink>
+        </p>
+      )}
+      {away.length > 0 && (
+        <Figure label={t('elections.meet.agree', { names: called(election, away) })} required value={agree} onChange={setAgree} />
+      )}
+      <Sums sums={away.length > 0 && agree === '' ? sums.slice(-1) : sums} isBad={!met} />
+      <Some
+        label={t('elections.meet.scrutineers')}
+        ids={able}
+        names={names}
+        chosen={scrutineers}
+        onChange={(ids) => setPressed({ counters, scrutineers: ids })}
+      />
+      {others.length > 0 && (
+        <Some
+          label={t('elections.meet.counters')}
+          ids={others}
+          names={names}
+          chosen={counters}
+          onChange={(ids) => setPressed({ scrutineers, counters: ids })}
+        />
+      )}
+      <Sums sums={[met ? fault : undefined]} />
+    </Form>
+  )
+}
+
+/** 委员分工 goes up with the report. */
+function Reporting({ election, sending }: FormProps) {
+  const t = useT()
+  const { course, names, obstacles } = election
+  const [roles, setRoles] = useState<Record<string, string>>(() =>
+    Object.fromEntries(election.duties.map(({ memberId, role }) => [memberId, role])),
+  )
+  const ids = course.elected.map(({ memberId }) => memberId)
+  const plain = course.elected.flatMap(({ office, memberId }) =>
+    office === 'MEMBER' && ids.lastIndexOf(memberId) === ids.indexOf(memberId) ? [memberId] : [],
+  )
+  const duties = plain.flatMap((memberId) => (roles[memberId] ? [{ memberId, role: roles[memberId] }] : []))
+  // Between the two who lead and the plain member.
+  const offered = seatRoles.slice(2, -1)
+  return (
+    <Form {...sending} answers={obstacles.length > 0 ? null : { duties }}>
+      <p>{t(plain.length > 0 ? 'elections.report.duties' : 'elections.report.ready')}</p>
+      {plain.map((id) => (
+        <Some
+          key={id}
+          label={names[id] ?? ''}
+          ids={offered}
+          names={Object.fromEntries(offered.map((role) => [role, t(seatRoles.words[role])]))}
+          chosen={roles[id] ? [roles[id]] : []}
+          onChange={(chosen) => setRoles({ ...roles, [id]: chosen.at(-1) ?? '' })}
+        />
+      ))}
+      <Sums sums={obstacles} isBad />
+    </Form>
+  )
+}
+
+function Leaving({ election, sending }: FormProps) {
+  const t = useT()
+  const { round, slate, elected } = election.course
+  const [leaving, setLeaving] = useState({ memberId: '', reason: '' })
+  const standing = round === null ? [] : [...round.candidates, ...Object.values(slate ?? {}).flat()]
+  return (
+    <Form {...sending} act={t('elections.leave.send')} answers={{ leaving }}>
+      <One
+        label={t('elections.leave.who')}
+        required
+        ids={[...new Set([...elected.map(({ memberId }) => memberId), ...standing])]}
+        names={election.names}
+        chosen={leaving.memberId}
+        onChange={(memberId) => setLeaving({ ...leaving, memberId })}
+      />
+      <One
+        label={t('elections.leave.why')}
+        required
+        ids={dropOutReasons}
+        names={Object.fromEntries(dropOutReasons.map((one) => [one, t(dropOutReasons.words[one])]))}
+        chosen={leaving.reason}
+        onChange={(reason) => setLeaving({ ...leaving, reason })}
+      />
+      <p className="quiet">{t('elections.leave.then')}</p>
+    </Form>
+  )
+}

@@ -1,0 +1,190 @@
+/** The few controls of an election's forms, the same under a thumb and on a keyboard. */
+import { type KeyboardEvent, type ReactNode, useState } from 'react'
+import type { Sentence } from '#rules'
+import type { Problem } from '../../client.ts'
+import { useSay, useT } from '../../i18n.ts'
+
+/** Enter goes on to the next number that is still empty. */
+function moveOn(event: KeyboardEvent<HTMLInputElement>): void {
+  if (event.key !== 'Enter') return
+  event.preventDefault()
+  const all = [...(event.currentTarget.form?.querySelectorAll<HTMLInputElement>('input[required], [type=submit]') ?? [])]
+  const later = all.filter((one) => event.currentTarget.compareDocumentPosition(one) === Node.DOCUMENT_POSITION_FOLLOWING)
+  later.find(({ value }) => value === '')?.focus()
+}
+
+interface FigureProps {
+  label: string
+  /** Whose it is, for those who hear the page. */
+  of?: string | undefined
+  value: string
+  onChange: (value: string) => void
+  isWrong?: boolean
+  required?: boolean
+}
+
+export function Figure({ label, of, value, onChange, isWrong = false, required = false }: FigureProps) {
+  return (
+    <label>
+      <span className="quiet">{label}</span>
+      <input
+        inputMode="numeric"
+        enterKeyHint="next"
+        autoComplete="off"
+        maxLength={4}
+        required={required}
+        aria-label={of === undefined ? label : `${of} ${label}`}
+        aria-invalid={isWrong}
+        value={value}
+        onFocus={({ target }) => target.select()}
+        onKeyDown={moveOn}
+        onChange={({ target }) => onChange(target.value.normalize('NFKC').replaceAll(/\D/g, ''))}
+      />
+    </label>
+  )
+}
+
+export function Line({
+  label,
+  type = 'text',
+  value,
+  onChange,
+}: Pick<FigureProps, 'label' | 'value' | 'onChange'> & { type?: 'text' | 'date' }) {
+  return (
+    <label>
+      <span className="quiet">{label}</span>
+      <input type={type} required value={value} onChange={({ target }) => onChange(target.value)} />
+    </label>
+  )
+}
+
+interface ChoosingProps {
+  label: string
+  ids: readonly string[]
+  names: Readonly<Record<string, string>>
+}
+
+/** So many names are read at a glance; more are searched. */
+const mostShown = 50
+
+/** Several of some people, kept in the order in which they were pressed. */
+export function Some({
+  label,
+  ids,
+  names,
+  chosen,
+  onChange,
+  numbered = false,
+}: ChoosingProps & { chosen: readonly string[]; onChange: (ids: string[]) => void; numbered?: boolean }) {
+  const t = useT()
+  const [typed, setTyped] = useState('')
+  const found = ids.filter((id) => names[id]?.includes(typed)).slice(0, mostShown)
+  return (
+    <fieldset>
+      <legend>{label}</legend>
+      {ids.length > mostShown && (
+        <input
+          type="search"
+          aria-label={t('elections.find')}
+          placeholder={t('elections.find')}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+        />
+      )}
+      <div className="chips">
+        {ids
+          .filter((id) => found.includes(id) || chosen.includes(id))
+          .map((id) => (
+            <button
+              key={id}
+              type="button"
+              className="chip"
+              aria-pressed={chosen.includes(id)}
+              onClick={() => onChange(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id])}
+            >
+              {numbered && chosen.length > 1 && chosen.includes(id) && `${chosen.indexOf(id) + 1}. `}
+              {names[id]}
+            </button>
+          ))}
+      </div>
+    </fieldset>
+  )
+}
+
+/** One of a list; empty is none. */
+export function One({
+  label,
+  ids,
+  names,
+  chosen,
+  onChange,
+  required = false,
+}: ChoosingProps & { chosen: string; onChange: (id: string) => void; required?: boolean }) {
+  return (
+    <label>
+      <span className="quiet">{label}</span>
+      <select value={chosen} required={required} onChange={({ target }) => onChange(target.value)}>
+        <option value="">—</option>
+        {ids.map((id) => (
+          <option key={id} value={id}>
+            {names[id]}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
+/** The arithmetic, as it follows what is typed. */
+export function Sums({ sums, isBad = false }: { sums: readonly (Sentence | undefined)[]; isBad?: boolean }) {
+  const say = useSay()
+  return (
+    <div className={sums.some(Boolean) ? 'inset' : 'unseen'} aria-live="polite">
+      {sums.map(
+        (sum, n) =>
+          sum && (
+            <p key={sum.zh} className={isBad && n === sums.length - 1 ? 'bad' : undefined}>
+              {say(sum)}
+            </p>
+          ),
+      )}
+    </div>
+  )
+}
+
+export interface Sending {
+  act: string
+  busy: boolean
+  problem: Problem | null
+  send: (answers: Record<string, unknown>) => void
+}
+
+/** @param answers null while what is typed cannot be sent, which the form says */
+export function Form({
+  act,
+  busy,
+  problem,
+  send,
+  answers,
+  children,
+}: Sending & { answers: Record<string, unknown> | null; children: ReactNode }) {
+  return (
+    <form
+      className="election card"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (answers !== null) send(answers)
+      }}
+    >
+      {children}
+      {problem !== null && (
+        <p className="bad" role="alert">
+          {problem.fields[0]?.message ?? problem.message}
+        </p>
+      )}
+      <button type="submit" className="button wide" disabled={busy || answers === null}>
+        {act}
+      </button>
+    </form>
+  )
+}

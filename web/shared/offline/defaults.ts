@@ -1,0 +1,28 @@
+/** What was sent, with what the contract fills in where nothing was said. By hand: a browser has no schemas. */
+import type { putGathering } from '#contract/party-life/meetings'
+import type { BodyIn, BodyOf } from '#contract/operation'
+import type { putRecord } from '#contract/party-life/record'
+
+type Agenda = BodyIn<typeof putGathering>['agenda']
+
+const agendaIn = (agenda: Agenda = []) => agenda.map(({ note = '', ...item }) => ({ ...item, note }))
+
+export const planIn = ({ agenda, guests = [], ...plan }: BodyIn<typeof putGathering>): BodyOf<typeof putGathering> => ({
+  groupId: null,
+  place: '',
+  plannedEnd: null,
+  hostId: null,
+  ...plan,
+  agenda: agendaIn(agenda),
+  guests: guests.map(({ memberId = null, ...guest }) => ({ ...guest, memberId })),
+})
+
+export const recordIn = ({ agenda, speeches = [], resolutions = [], ...record }: BodyIn<typeof putRecord>): BodyOf<typeof putRecord> => ({
+  fileIds: [],
+  lateReason: '',
+  sign: false,
+  ...record,
+  agenda: agendaIn(agenda),
+  speeches: speeches.map((speech) => ({ itemId: null, proposal: false, ...speech })),
+  resolutions: resolutions.map((resolution) => ({ kind: 'ORDINARY', writtenOpinions: 0, papers: null, ...resolution })),
+})

@@ -1,0 +1,54 @@
+/**
+ * What the phone knows to be wrong is said while it can be put right, in the platform's words, and is not written down.
+ * Was: back before having left, thirteen votes of eight people, a meeting that ends before it begins: all of it was kept, sent and refused,
+ * and what had been written was gone.
+ */
+import { describe, expect, test } from 'vitest'
+import { putHomeVisit } from '#contract/party-life/exemptions'
+import { registerMyself } from '#contract/party-life/floating'
+import { putGathering } from '#contract/party-life/meetings'
+import type { Operation } from '#contract/operation'
+import { putRecord } from '#contract/party-life/record'
+import { amissIn } from './validate.ts'
+import type { Whole } from './predict.ts'
+
+const id = (n: number) => `01990000-0000-7000-8000-00000000000${n}`
+const now = new Date('2026-12-20T13:00:00Z')
+const [from, until] = ['2026-12-20T11:30:00Z', '2026-12-20T12:30:00Z']
+
+const there = [id(1), id(2), id(3)].map((memberId) => ({ memberId, state: 'PRESENT_ONSITE', expected: true, hasVote: true }))
+const whole = { plannedStart: from, actualStart: from, roster: there } as unknown as Whole
+const vote = { itemId: id(4), title: '先修上段', ballot: 'HANDS', agree: 3, against: 0, abstain: 0 }
+const record = { actualStart: from, actualEnd: until, hostId: id(1), agenda: [], minutes: '', resolutions: [vote], version: 1 }
+const plan = { title: '党员大会', segments: [{ id: id(5), kind: 'GENERAL_MEETING' }], mode: 'ONSITE', plannedStart: from }
+const out = { reason: 'WORK', destination: { areaCode: '440000', fixed: false }, outOn: '2026-12-28' }
+const visit = { on: '2026-12-20', visitors: '李阿普', brought: '十二月的学习材料' }
+
+const cases: [string, Operation, object, object, string][] = [
+  ['more votes than people', putRecord, record, { resolutions: [{ ...vote, agree: 4 }] }, 'resolutions.0.agree'],
+  ['a speaker who is not on the roll', putRecord, record, { speeches: [{ memberId: id(9), gist: '同意' }] }, 'speeches.0.memberId'],
+  ['an end before the start', putRecord, record, { actualEnd: from }, 'actualEnd'],
+  [
+    'a late record without a reason',
+    putRecord,
+    record,
+    { actualStart: '2026-11-10T01:00:00Z', actualEnd: '2026-11-10T02:00:00Z' },
+    'lateReason',
+  ],
+  ['a plan of no kind', putGathering, plan, { segments: [] }, 'segments'],
+  ['a plan without a title', putGathering, plan, { title: ' ' }, 'title'],
+  ['a group meeting of no group', putGathering, plan, { segments: [{ id: id(5), kind: 'GROUP_MEETING' }] }, 'groupId'],
+  ['a return before the departure', registerMyself, out, { expectedBackOn: '2026-12-25' }, 'expectedBackOn'],
+  ['a visit to come', putHomeVisit, visit, { on: '2026-12-22' }, 'on'],
+]
+
+describe('before it is written down', () => {
+  test.each(cases)('%s is named at its field', (_what, operation, right, wrong, path) => {
+    expect(amissIn(operation, right, { now, whole })).toBeUndefined()
+    expect(amissIn(operation, { ...right, ...wrong }, { now, whole })?.field).toBe(path)
+  })
+
+  test('in range the platform says who is there', () => {
+    expect(amissIn(putRecord, { ...record, resolutions: [{ ...vote, agree: 4 }] }, { now, whole: undefined })).toBeUndefined()
+  })
+})

@@ -1,9 +1,0 @@
-/** Words and styles of panels and their schedule come with their pages. */
-import { addWords } from '../i18n.ts'
-import en from '../i18n/en/panels.json'
-import zh from '../i18n/zh/panels.json'
-import './panels.css'
-
-addWords({ panels: zh }, { panels: en })
-
-export { useT } from '../i18n.ts'

@@ -1,0 +1,114 @@
+/** What of a confirmed record can be corrected, and what stands there now: the same on phone and console. */
+import { attendanceStates } from '#contract/party-life/meetings'
+import { amendable } from '#contract/party-life/record'
+import { dayOf, endAt, momentAt, timeOf } from '../../dates.ts'
+import { newId } from '../../device.ts'
+import type { Gathering } from './gathering.ts'
+import { useT } from '../../i18n.ts'
+import { type Answers, among, type Questions } from '../../questions.ts'
+
+type Field = (typeof amendable)[number]
+
+/** What one may have been at a gathering that is over. */
+const wasThere = ['PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT'] as const satisfies readonly (typeof attendanceStates)[number][]
+
+export interface Typed {
+  id: string
+  /** `minutes`, or with the item it is about: `agenda:<item>`. */
+  what: string
+  /** The member, for attendance. */
+  of: string
+  /** A text, `HH:MM`, or a state of the roll. */
+  new: string
+  agree: number
+  against: number
+  abstain: number
+  reason: string
+}
+
+type Standing = Pick<Typed, 'new' | 'agree' | 'against' | 'abstain'>
+
+/** What stands in the record now. */
+function standing(gathering: Gathering, what: string, of: string): Standing {
+  const [field, item] = what.split(':')
+  const { agree = 0, against = 0, abstain = 0 } = gathering.resolutions.find(({ itemId }) => itemId === item) ?? {}
+  const now: Record<Field, () => string> = {
+    minutes: () => gathering.minutes,
+    place: () => gathering.place,
+    title: () => gathering.title,
+    actualStart: () => timeOf(gathering.actualStart ?? gathering.plannedStart),
+    actualEnd: () => timeOf(gathering.actualEnd ?? gathering.plannedStart),
+    attendance: () => gathering.roster.find(({ memberId }) => memberId === of)?.state ?? '',
+    agenda: () => gathering.agenda.find(({ id }) => id === item)?.note ?? '',
+    votes: () => '',
+  }
+  return { new: now[field as Field](), agree, against, abstain }
+}
+
+/** A correction before anything is typed. */
+export const noAmendment = (gathering: Gathering): Typed => ({
+  id: newId(),
+  what: 'minutes',
+  of: '',
+  ...standing(gathering, 'minutes', ''),
+  reason: '',
+})
+
+export function useAmending(gathering: Gathering, { value: typed, change }: Answers<Typed>) {
+  const t = useT()
+  const [field, item = null] = typed.what.split(':') as [Field, string?]
+  const options = amendable.flatMap((each): [string, string][] => {
+    if (each === 'agenda') return gathering.agenda.map(({ id, title }) => [`agenda:${id}`, t('shared.amend.agenda', { title })])
+    if (each === 'votes') return gathering.resolutions.map(({ itemId, title }) => [`votes:${itemId}`, t('shared.amend.votes', { title })])
+    return [[each, t(`shared.amend.${each}`)]]
+  })
+  const now = standing(gathering, typed.what, typed.of)
+  const start = gathering.actualStart ?? gathering.plannedStart
+  const day = dayOf(new Date(start))
+  const isVotes = field === 'votes'
+  const sent: Partial<Record<Field, string>> = {
+    votes: `${typed.agree} ${typed.against} ${typed.abstain}`,
+    actualStart: momentAt(day, typed.new),
+    actualEnd: endAt(day, timeOf(start), typed.new),
+  }
+  const label = t('shared.amend.new')
+  const roster = among(gathering.roster.map(({ memberId, name }) => [memberId, name]))
+  return {
+    /** Nothing is different yet. */
+    isSame: (['new', 'agree', 'against', 'abstain'] as const).every((name) => typed[name] === now[name]),
+    asks: {
+      what: {
+        type: 'one of',
+        label: t('shared.amend.what'),
+        ...among(options),
+        also: (what) => ({ of: '', ...standing(gathering, what ?? '', '') }),
+      },
+      of: field === 'attendance' && {
+        type: 'one of',
+        label: t('shared.amend.whom'),
+        none: t('shared.amend.choose'),
+        ...roster,
+        also: (of) => standing(gathering, typed.what, of ?? ''),
+      },
+      new:
+        !isVotes &&
+        (field === 'attendance'
+          ? {
+              type: 'one of',
+              label,
+              none: t('shared.amend.choose'),
+              ...among(wasThere.map((state) => [state, t(attendanceStates.words[state])])),
+            }
+          : field === 'actualStart' || field === 'actualEnd'
+            ? { type: 'time', label }
+            : { type: 'text', label, longest: 50_000, lines: 4 }),
+      agree: isVotes && { type: 'count', label: t('shared.vote.agree'), short: true, sentAs: 'new' },
+      against: isVotes && { type: 'count', label: t('shared.vote.against'), short: true },
+      abstain: isVotes && { type: 'count', label: t('shared.vote.abstain'), short: true },
+      reason: { type: 'text', label: t('shared.amend.reason'), longest: 200 },
+    } satisfies Questions<Typed>,
+    /** As the platform takes it. */
+    body: { field, of: field === 'attendance' ? typed.of || null : item, new: sent[field] ?? typed.new, reason: typed.reason },
+    change,
+  }
+}

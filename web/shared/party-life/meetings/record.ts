@@ -1,0 +1,148 @@
+/** The record of a gathering while it is being written, the same on phone and console: what is on record or planned already stands in it. */
+import { useState } from 'react'
+import { same } from '#contract/portal/merge'
+import type { putRecord } from '#contract/party-life/record'
+import { recorded } from '#contract/portal/sync'
+import { isLateEntry } from '#rules'
+import type { Input, Problem } from '../../client.ts'
+import { dayOf, endAt, momentAt, timeOf } from '../../dates.ts'
+import { newId } from '../../device.ts'
+import type { Gathering } from './gathering.ts'
+import { useT } from '../../i18n.ts'
+import { type Answers, among, type Questions, rowsIn } from '../../questions.ts'
+import { newVote, type Vote, voteOf } from './votes.ts'
+
+export type Item = Gathering['agenda'][number]
+export type Speech = Gathering['speeches'][number] & { key: string }
+
+export interface Recorded {
+  day: string
+  from: string
+  until: string
+  hostId: string
+  agenda: Item[]
+  votes: Vote[]
+  speeches: Speech[]
+  minutes: string
+  files: Gathering['files']
+  lateReason: string
+  /** What stood on the platform when this was begun: if something else stands there now, somebody else has written. */
+  upon: Written
+}
+
+type Written = ReturnType<typeof recorded>
+
+/** To compare. Until an end is written the start is what a phone's clock said, and the platform may correct it. */
+export const comparable = (written: Written): Written => (written.actualEnd === null ? { ...written, actualStart: null } : written)
+
+/** What is on record of a gathering, to see whether it is still the same. */
+export const writtenOn = (gathering: Gathering): Written => comparable(recorded(gathering))
+
+export const newItem = (): Item => ({ id: newId(), title: '', note: '' })
+
+/** What nobody has said yet, who hosted and when it ended, is left open to be said. @param end proposed while none is known, ISO 8601 */
+function recordOf(gathering: Gathering, end: string | null): Recorded {
+  const { agenda, resolutions, speeches, minutes, files, lateReason, hostId, actualEnd } = gathering
+  const begun = gathering.actualStart ?? gathering.plannedStart
+  const ended = actualEnd ?? end
+  return {
+    day: dayOf(new Date(begun)),
+    from: timeOf(begun),
+    until: ended === null ? '' : timeOf(ended),
+    hostId: hostId ?? '',
+    agenda: agenda.length > 0 ? agenda : [newItem()],
+    votes: resolutions.map(voteOf),
+    speeches: speeches.map((speech) => ({ ...speech, key: newId() })),
+    minutes,
+    files,
+    lateReason,
+    upon: writtenOn(gathering),
+  }
+}
+
+/** What is on record, as the form takes it; it changes when somebody has written. @param endOf the end to propose while none is known */
+export function useOnRecord(gathering: Gathering, endOf: (gathering: Gathering, now: string) => string | null): Recorded {
+  const [now] = useState(() => new Date().toISOString())
+  const read = () => recordOf(gathering, endOf(gathering, now))
+  const [saved, setSaved] = useState(read)
+  if (!same(saved.upon, writtenOn(gathering))) setSaved(read())
+  return saved
+}
+
+/** As it is sent, signed by whoever sends it. Lines left empty are no lines. */
+function bodyOf(record: Recorded, { version }: Gathering): Input<typeof putRecord>['body'] {
+  const { day, from, until, hostId, agenda, votes, speeches, minutes, files, lateReason } = record
+  return {
+    actualStart: momentAt(day, from),
+    actualEnd: endAt(day, from, until),
+    hostId,
+    agenda: agenda.filter(({ title, note }) => title.trim() !== '' || note.trim() !== ''),
+    speeches: speeches.filter(({ gist }) => gist.trim() !== '').map(({ key: _key, ...speech }) => speech),
+    minutes,
+    resolutions: votes.map(({ key: _key, ...vote }) => vote),
+    fileIds: files.map(({ fileId }) => fileId),
+    lateReason,
+    sign: true,
+    version,
+  }
+}
+
+const isLate = ({ day, lateReason }: Recorded, { county }: Gathering) =>
+  lateReason !== '' || (day !== '' && isLateEntry({ on: day, at: county }, dayOf(new Date())))
+
+export type Recording = ReturnType<typeof useRecording>
+
+/** Writing the record. @param draft what is typed, over what `useOnRecord` answers */
+export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { changed: boolean }, problem: Problem | null) {
+  const t = useT()
+  const { value: record, change } = draft
+  const { agenda, votes, speeches } = record
+  const upon = writtenOn(gathering)
+  const items = rowsIn(agenda, (rows) => change({ agenda: rows }))
+  const ballots = rowsIn(votes, (rows) => change({ votes: rows }))
+  return {
+    gathering,
+    record,
+    change,
+    /** Somebody else has written meanwhile: nothing is sent before the person has chosen. */
+    isOvertaken: draft.changed && !same(record.upon, upon),
+    keepMine: () => change({ upon }),
+    /** @param now the gathering as it stands, where it was read again since */
+    body: (now = gathering) => bodyOf(record, now),
+    wrong: (name: string) => problem?.of(`body.${name}`),
+    /** When it was held, who was in the chair, and why it is written late. */
+    asks: {
+      day: { type: 'day', label: t('shared.plan.day'), needed: true, sentAs: 'actualStart' },
+      from: { type: 'time', label: t('shared.record.from'), short: true },
+      until: { type: 'time', label: t('shared.record.until'), short: true, sentAs: 'actualEnd' },
+      hostId: {
+        type: 'one of',
+        label: t('shared.record.host'),
+        none: t('shared.record.choose'),
+        ...among(gathering.roster.map(({ memberId, name }) => [memberId, name])),
+      },
+      lateReason: isLate(record, gathering) && {
+        type: 'text',
+        label: t('shared.record.lateReason'),
+        hint: t('shared.record.lateHint'),
+        longest: 200,
+        lines: 2,
+        wide: true,
+      },
+    } satisfies Questions<Recorded>,
+    items: {
+      ...items,
+      /** What was decided on it goes with it; what was said stays beside the agenda. */
+      remove: ({ id }: Item) =>
+        change({
+          agenda: agenda.filter((item) => item.id !== id),
+          votes: votes.filter(({ itemId }) => itemId !== id),
+          speeches: speeches.map((speech) => (speech.itemId === id ? { ...speech, itemId: null } : speech)),
+        }),
+    },
+    votes: { ...ballots, begin: (itemId: string, title: string) => ballots.add(newVote(gathering, itemId, title)) },
+    speeches: rowsIn(speeches, (rows) => change({ speeches: rows })),
+  }
+}
+
+export const newSpeech = (itemId: string | null): Speech => ({ key: newId(), memberId: '', gist: '', itemId, proposal: false })

@@ -1,0 +1,81 @@
+/**
+ * A roll of hundreds is looked at in parts: first those nobody has called yet. Typing finds a name in any part. Whoever is marked stays in place
+ * until another part is chosen, so that a second tap meets the same person.
+ */
+import { type ReactNode, useState } from 'react'
+import { participationStates } from '#contract/party-life/participations'
+import { useFewNames } from '../../fewNames.ts'
+import { useT } from '../../i18n.ts'
+
+interface Row {
+  memberId: string
+  name: string
+  state: string
+}
+
+/** A roll up to this long is shown whole. */
+const most = 40
+const parts = ['EXPECTED', 'PRESENT', 'LEAVE', 'ABSENT'] as const
+type Part = (typeof parts)[number]
+
+const isIn = (part: Part, { state }: Row) => state.startsWith(part) || (part === 'LEAVE' && state === 'EXCUSED_LONG_TERM')
+
+/** @returns the rows to show, and the field and buttons that choose them; none for a short roll */
+export function useRollParts<R extends Row>(rows: readonly R[]): { shown: readonly R[]; finder: ReactNode } {
+  const t = useT()
+  const idsIn = (part: Part) => new Set(rows.filter((row) => isIn(part, row)).map(({ memberId }) => memberId))
+  const [chosen, setChosen] = useState(() => {
+    const part = parts.find((each) => rows.some((row) => isIn(each, row))) ?? 'EXPECTED'
+    return { part, ids: idsIn(part) }
+  })
+  const [q, setQ] = useState('')
+  if (rows.length <= most) return { shown: rows, finder: null }
+  const typed = q.trim()
+  const shown = rows.filter(({ memberId, name }) => (typed === '' ? chosen.ids.has(memberId) : name.includes(typed)))
+  return {
+    shown,
+    finder: (
+      <div className="roll-parts" role="group" aria-label={t('shared.roll.parts')}>
+        <input
+          type="search"
+          aria-label={t('shared.roll.find')}
+          placeholder={t('shared.roll.find')}
+          value={q}
+          onChange={(event) => setQ(event.target.value)}
+        />
+        {parts.map((part) => (
+          <button
+            key={part}
+            type="button"
+            className="chip"
+            aria-pressed={typed === '' && part === chosen.part}
+            onClick={() => {
+              setQ('')
+              setChosen({ part, ids: idsIn(part) })
+            }}
+          >
+            {t(part === 'EXPECTED' ? 'shared.roll.notCalled' : participationStates.words[part])} <b>{idsIn(part).size}</b>
+          </button>
+        ))}
+        {shown.length === 0 && <p role="status">{t('shared.roll.none')}</p>}
+      </div>
+    ),
+  }
+}
+
+/** Names that fit on a page without pushing the rest away. */
+const readable = 30
+
+/** Names in a line. Of hundreds the first few and how many there are, until somebody opens the rest; on paper all of them stand. */
+export function Names({ names }: { names: readonly string[] }) {
+  const t = useT()
+  const few = useFewNames(3)
+  const all = names.join(t('shared.confirmers.and'))
+  if (names.length <= readable) return all
+  return (
+    <details className="all-names">
+      <summary>{few(names)}</summary>
+      {all}
+    </details>
+  )
+}

@@ -1,0 +1,35 @@
+/** What a branch already has in the month it plans for, and whether that can take what is being planned. */
+import { canCarry } from '#rules'
+import { listGatherings, segmentKinds } from '#contract/party-life/meetings'
+import { dayOf, showDayOfMonth } from '../../dates.ts'
+import { useLanguage, useT } from '../../i18n.ts'
+import { useOperation } from '../../query.ts'
+
+type Kind = (typeof segmentKinds)[number]
+
+export interface There {
+  id: string
+  organisationId: string
+  /** 12月20日已有主题党日，把党课加进去？ */
+  text: string
+  takes: boolean
+}
+
+/** @param day `YYYY-MM-DD`, or what is typed so far */
+export function useSameMonth(organisationId: string, day: string, kinds: readonly Kind[]): There[] {
+  const t = useT()
+  const language = useLanguage()
+  const [year = 0, month = 0] = day.split('-').map(Number)
+  const until = year > 0 && month > 0 ? new Date(Date.UTC(year, month, 0)).toISOString().slice(0, 10) : ''
+  const query = { reach: 'own' as const, from: `${until.slice(0, 7)}-01`, until, limit: 50 }
+  const asked = useOperation(listGatherings, { params: { organisationId }, query }, { enabled: until !== '' })
+  const named = (of: readonly Kind[]) => of.map((kind) => t(segmentKinds.words[kind])).join(t('shared.confirmers.and'))
+  return (asked.data?.items ?? [])
+    .filter((row) => row.organisationId === organisationId && row.state !== 'CANCELLED')
+    .map((row) => {
+      const there = { day: row.heldOn ?? dayOf(new Date(row.plannedStart)), state: row.state, kinds: row.segments.map(({ kind }) => kind) }
+      const takes = kinds.length > 0 && canCarry(there, kinds, dayOf(new Date()))
+      const words = { day: showDayOfMonth(there.day, language), names: named(there.kinds), more: named(kinds) }
+      return { id: row.id, organisationId, takes, text: t(takes ? 'shared.sameMonth.takes' : 'shared.sameMonth.has', words) }
+    })
+}

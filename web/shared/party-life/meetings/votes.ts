@@ -1,0 +1,87 @@
+/** Votes as they are written into a record, on phone and console. */
+import { ballots, resolutionKinds, resolutionKindsAt } from '#contract/party-life/meetings'
+import { decidersAt, headsOf, judgeVote, motionIn, papersSentence, votesAmiss } from '#rules'
+import { newId } from '../../device.ts'
+import type { Gathering } from './gathering.ts'
+import { useSay, useT } from '../../i18n.ts'
+import { among, type Questions } from '../../questions.ts'
+
+type Resolution = Gathering['resolutions'][number]
+
+/** A resolution without what was judged of it. `key` tells two apart while they are typed. */
+export type Vote = Pick<
+  Resolution,
+  'itemId' | 'title' | 'kind' | 'ballot' | 'agree' | 'against' | 'abstain' | 'writtenOpinions' | 'papers'
+> & { key: string }
+
+export const voteOf = (resolution: Resolution): Vote => {
+  const { itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers } = resolution
+  return { itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers, key: newId() }
+}
+
+/** A vote on this item: everybody present agrees until somebody says otherwise. An admission is voted on as one. */
+export const newVote = ({ roster, aboveBranches }: Gathering, itemId: string, title: string): Vote => ({
+  key: newId(),
+  itemId,
+  title,
+  kind: !aboveBranches && (motionIn(title) ?? 'REVIEW') !== 'REVIEW' ? 'ADMISSION' : 'ORDINARY',
+  ballot: 'HANDS',
+  agree: roster.filter((row) => row.hasVote && row.state.startsWith('PRESENT')).length,
+  against: 0,
+  abstain: 0,
+  writtenOpinions: 0,
+  papers: null,
+})
+
+/** What is asked about one vote, and while its numbers are typed whether it adds up and whether it passes, with the sum a person can do again. */
+export function useVote(gathering: Gathering, vote: Vote) {
+  const t = useT()
+  const say = useSay()
+  const heads = headsOf(gathering.roster)
+  const deciders = decidersAt(gathering)
+  const amiss = votesAmiss(vote, heads)
+  const { passed, sentence, ruleId } = judgeVote(vote, heads, deciders)
+  const present = vote.kind === 'ELECTION' ? heads.presentVotingOnsite : heads.presentVoting
+  const papers = vote.papers ?? { given: present, returned: present, invalid: 0 }
+  const kinds = resolutionKindsAt({ aboveBranches: deciders.who === 'COMMITTEE' })
+  return {
+    about: {
+      title: { type: 'text', label: t('shared.vote.text'), longest: 200, wide: true },
+      ballot: {
+        type: 'one of',
+        label: t('shared.vote.ballot'),
+        options: ballots,
+        spread: true,
+        also: (ballot) => ({ papers: ballot === 'SECRET_PAPER' ? papers : null }),
+      },
+    } satisfies Questions<Vote>,
+    /** Of a secret ballot. */
+    papers: vote.ballot === 'SECRET_PAPER' && {
+      value: papers,
+      asks: {
+        given: { type: 'count', label: t('shared.vote.given'), short: true },
+        returned: { type: 'count', label: t('shared.vote.returned'), short: true },
+        invalid: { type: 'count', label: t('shared.vote.invalid'), short: true },
+      } satisfies Questions<typeof papers>,
+    },
+    counts: {
+      agree: { type: 'count', label: t('shared.vote.agree'), short: true },
+      against: { type: 'count', label: t('shared.vote.against'), short: true },
+      abstain: { type: 'count', label: t('shared.vote.abstain'), short: true },
+      kind: {
+        type: 'one of',
+        label: t('shared.vote.kind'),
+        spread: true,
+        ...among(kinds.map((kind) => [kind, t(resolutionKinds.words[kind])])),
+        also: (kind) => (kind === 'ADMISSION' ? {} : { writtenOpinions: 0 }),
+      },
+      writtenOpinions: vote.kind === 'ADMISSION' && { type: 'count', label: t('shared.vote.writtenOpinions') },
+    } satisfies Questions<Vote>,
+    /** What does not add up, in a sentence. */
+    amiss: amiss && say(amiss.sentence),
+    passed,
+    ruleId,
+    word: t(passed ? 'shared.vote.passed' : 'shared.vote.notPassed'),
+    sum: [say(sentence), vote.papers && say(papersSentence(vote.papers, deciders).sentence)].filter(Boolean).join(' '),
+  }
+}

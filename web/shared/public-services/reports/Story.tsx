@@ -1,0 +1,57 @@
+/** What a report says and what became of it, on the phone and on the console. */
+import type { z } from 'zod'
+import type { ReportStory } from '#contract/public-services/reports'
+import { Attachments } from '../../core/cases/Attachments.tsx'
+import { showDay, showMoment } from '../../dates.ts'
+import { useLanguage, useT } from '../../i18n.ts'
+
+interface StoryProps {
+  story: z.output<typeof ReportStory>
+  fetch: (fileId: string) => Promise<File>
+}
+
+export function BeforeAfter({ story: { before, after }, fetch }: StoryProps) {
+  const t = useT()
+  const sides = Object.entries({ before, after }).filter(([, files]) => files.length > 0)
+  if (sides.length === 0) return null
+  return (
+    <div className="before-after">
+      {sides.map(([side, files]) => (
+        <figure key={side}>
+          <figcaption className="quiet">{t(`reports.side.${side}`)}</figcaption>
+          <Attachments answers={{ files }} fetch={fetch} />
+        </figure>
+      ))}
+    </div>
+  )
+}
+
+/** The newest first. */
+export function Line({ story, fetch }: StoryProps) {
+  const t = useT()
+  const language = useLanguage()
+  return (
+    <ol className="time-line follows report-line">
+      {story.line.toReversed().map(({ id, at, words, by, note, files }) => (
+        <li key={id}>
+          <b>{t(words)}</b>
+          <small>{[(at.includes('T') ? showMoment : showDay)(at, language), t(by)].join(' · ')}</small>
+          {note.zh !== '' && <p className="prose">{t(note)}</p>}
+          <Attachments answers={{ files }} fetch={fetch} />
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** What was said last stands where the next one acts. */
+export function LastSaid({ story: { said } }: Pick<StoryProps, 'story'>) {
+  const t = useT()
+  if (said === null) return null
+  return (
+    <p className="prose inset">
+      <small>{[t(said.by), t(said.words)].join(' · ')}</small>
+      {t(said.note)}
+    </p>
+  )
+}

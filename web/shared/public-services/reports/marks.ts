@@ -1,0 +1,20 @@
+import type { Spot } from '#procedures'
+import { categoryOf } from '#procedures/reports'
+import { word } from '../../i18n.ts'
+
+interface Listed {
+  id: string
+  category: string
+  spot: Spot | null
+  isOpen: boolean
+  late?: boolean
+}
+
+export const nameOf = (category: string): string => word(categoryOf(category).words)
+
+export const toneOf = ({ isOpen, late = false }: Pick<Listed, 'isOpen' | 'late'>): 'late' | 'wait' | 'ok' =>
+  late ? 'late' : isOpen ? 'wait' : 'ok'
+
+/** Reports as the map takes them; those without a spot stand in the list alone. */
+export const marksOf = (rows: readonly Listed[]) =>
+  rows.flatMap((row) => (row.spot === null ? [] : [{ id: row.id, spot: row.spot, tone: toneOf(row), name: nameOf(row.category) }]))

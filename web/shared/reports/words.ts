@@ -1,7 +1,0 @@
-/** Words and styles of 随手拍 come with its pages, not with the first visit. */
-import { addWords } from '../i18n.ts'
-import en from '../i18n/en/reports.json'
-import zh from '../i18n/zh/reports.json'
-import './reports.css'
-
-addWords({ reports: zh }, { reports: en })

@@ -1,9 +1,0 @@
-/** Words and styles of video rooms come with their pages, not with the first visit. */
-import { addWords } from '../i18n.ts'
-import en from '../i18n/en/rooms.json'
-import zh from '../i18n/zh/rooms.json'
-import './room.css'
-
-addWords({ rooms: zh }, { rooms: en })
-
-export { useT } from '../i18n.ts'
