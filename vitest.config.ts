@@ -16,7 +16,7 @@ const patient = { poll: { timeout: 90_000 } }
 const gates = [
   'server/test/{architecture,docs,forbidden}.test.ts',
   'contract/{openapi,vocabulary}.test.ts',
-  'web/shared/{styles,i18n/words}.test.ts',
+  'web/shared/{styles,i18n/translations}.test.ts',
 ]
 
 /** What the issues ask to see from end to end, and the weight of the first visit. Everything else in a browser is `pages` (docs/adr/0033). */
@@ -26,15 +26,18 @@ const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,
 const office = ['server/modules/intranet/cadres/form/office.test.ts']
 
 /** Long, and about processes, chance or who may ask rather than about SQL: they are not repeated on a second PostgreSQL. */
-const onlyOnce = ['server/{main,postgres,station/station,test/access,test/lives}.test.ts', 'server/modules/*/{histories,protocol}.test.ts']
+const onlyOnce = [
+  'server/{main,postgres,station/station,test/access,test/membershipSimulation}.test.ts',
+  'server/modules/*/*/{histories,protocol}.test.ts',
+]
 
 /** What CI repeats on the oldest supported PostgreSQL: migrations, upgrades, and a sample of the SQL of the main jobs. */
 const smoke = [
-  'server/platform/{migrate,logins,projections,database}.test.ts',
+  'server/platform/*/{migrate,roles,projections,database}.test.ts',
   'server/test/upgrade/*.test.ts',
   'server/test/{placement,province}.test.ts',
-  'server/modules/{members/members,meetings/meetings,cases/cases,reports/reports,services/services,overview/overview}.test.ts',
-  'server/modules/{imports,sms,setup,holidays}/{imports,sms,setup,holidays}.test.ts',
+  'server/modules/*/{members/members,meetings/meetings,cases/cases,reports/reports,services/services,overview/overview}.test.ts',
+  'server/modules/*/{imports,sms,setup,holidays}/{imports,sms,setup,holidays}.test.ts',
 ]
 
 const onServer = {

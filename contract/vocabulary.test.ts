@@ -18,7 +18,7 @@ import type { Vocabulary } from './vocabulary.ts'
 const home = fileURLToPath(new URL('..', import.meta.url))
 const isVocabulary = (value: unknown): value is Vocabulary => Array.isArray(value) && 'words' in value
 
-const files = readdirSync(join(home, 'contract')).filter((file) => /^[a-z]+\.ts$/.test(file))
+const files = readdirSync(join(home, 'contract'), { recursive: true, encoding: 'utf8' }).filter((file) => /(?<!\.test)\.ts$/.test(file))
 const exported = await Promise.all(files.map((file) => import(join(home, 'contract', file)) as Promise<object>))
 const vocabularies = new Map(
   exported.flatMap((file) => Object.entries(file).filter((entry): entry is [string, Vocabulary] => isVocabulary(entry[1]))),

@@ -19,7 +19,7 @@ test('keys and first share one key file, and a key file of another installation 
   })
   const env = { NODE_ENV: 'production', DATA_DIR: folder, DATABASE_URL: databaseUrl(inject('adminUrl'), name), LOG_LEVEL: 'error' }
   const run = (script: string, ...args: string[]) =>
-    promisify(execFile)(process.execPath, [join(import.meta.dirname, script), ...args], { env })
+    promisify(execFile)(process.execPath, [join(import.meta.dirname, 'cli', script), ...args], { env })
 
   await run('keys.ts')
   const { stdout } = await run(

@@ -42,7 +42,7 @@ const schemas = new Set(['params', 'query', 'body', 'returns'])
 const promises: Plugin = {
   name: 'promises',
   transform: {
-    filter: { id: /\/contract\/[a-z]+\.ts$/ },
+    filter: { id: /\/contract\/([\w-]+\/)?\w+\.ts$/ },
     handler(code, id) {
       const { program, errors } = parseSync(id, code)
       if (errors[0] !== undefined) throw new Error(`${id}: ${errors[0].message}`)
@@ -141,7 +141,7 @@ const shell: Plugin = {
 
 /** The contract without its larger parts that a phone's first page never calls. */
 const ofFirstVisit =
-  /[\\/]contract[\\/](?!exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national)/
+  /[\\/]contract[\\/](?![\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national))/
 
 /** Entries whose files have names for ever: a browser asks for its service worker by name. */
 const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }

@@ -1,6 +1,8 @@
 /** Opens the house: pools, services, modules, routes, projections, jobs — and closes it again. */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { join } from 'node:path'
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { FastifyInstance } from 'fastify'
 import type { DestinationStream, Logger } from 'pino'
@@ -98,11 +100,19 @@ export interface House {
   close(): Promise<void>
 }
 
-/** Each module has its migrations beside it. */
+const modulesFolder = fileURLToPath(new URL('../modules', import.meta.url))
+
+/** A module lies in `server/modules/<group>/<name>`. One that was added before there were groups may lie in `server/modules/<name>`. */
+function getMigrationFolder(name: string): string {
+  const folders = [...readdirSync(modulesFolder), ''].map((group) => join(modulesFolder, group, name, 'migrations'))
+  const found = folders.find((folder) => existsSync(folder))
+  if (found === undefined) throw new Error(`the module ${name} declares tables, but server/modules/*/${name}/migrations does not exist`)
+  return found
+}
+
+/** The migrations of the modules that declare tables. @throws Error when such a module has no `migrations` folder */
 export const migrationFolders = (modules: readonly Module[]): MigrationFolder[] =>
-  modules
-    .filter(({ tables }) => tables.length > 0)
-    .map(({ name, tables }) => ({ name, folder: fileURLToPath(new URL(`../modules/${name}/migrations`, import.meta.url)), tables }))
+  modules.filter(({ tables }) => tables.length > 0).map(({ name, tables }) => ({ name, folder: getMigrationFolder(name), tables }))
 
 /** Builds everything on a migrated database; nothing listens and nothing runs in the background yet. */
 export async function openHouse(options: HouseOptions): Promise<House> {

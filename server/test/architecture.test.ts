@@ -13,13 +13,17 @@ const home = fileURLToPath(new URL('../..', import.meta.url))
 const files = ['rules', 'procedures', 'pass', 'witness', 'contract', 'server', 'web', 'bench'].flatMap((folder) => filesBelow(home, folder))
 const imports = importsOf(home, files)
 const order = modules.map((m) => m.name)
+/** The groups of `server/modules`, lowest first. A module imports from its own group and from lower ones. */
+const groups = ['directory', 'core', 'public-services', 'party-life', 'portal', 'membership', 'appraisal', 'administration', 'intranet']
+const moduleFolders = files.flatMap((path) => /^(server\/modules\/[^/]+\/[^/]+)\/index\.ts$/.exec(path)?.[1] ?? [])
+const folderOf = (name: string) => moduleFolders.find((folder) => folder.endsWith(`/${name}`))
 
 /** The part of the house a file stands in; a part with a door is entered only there. */
 function partOf(path: string): string {
-  const [top = '', second = '', third = ''] = path.split('/')
+  const [top = '', second = '', , feature = ''] = path.split('/')
   if (top !== 'server') return top
   if (second === 'platform' || second === 'video') return second
-  if (second === 'modules') return `#${third}`
+  if (second === 'modules') return `#${feature}`
   return 'server'
 }
 
@@ -44,10 +48,10 @@ function isDoor(path: string, part: string): boolean {
   if (part === 'pass') return path === 'pass/index.ts' || path === examplePasses
   if (part === 'witness') return path === 'witness/index.ts'
   if (part === 'video') return path === 'server/video/index.ts'
-  if (part === 'contract') return /^contract\/[a-z]+\.ts$/.test(path)
+  if (part === 'contract') return /^contract\/([a-z-]+\/)?\w+\.ts$/.test(path)
   // Worker threads import only the errors: the whole platform takes them over a second and 100 MB to load.
   if (part === 'platform') return path === 'server/platform/index.ts' || path === 'server/platform/runtime/errors.ts'
-  if (part.startsWith('#')) return path === `server/modules/${part.slice(1)}/index.ts`
+  if (part.startsWith('#')) return path === `${folderOf(part.slice(1))}/index.ts`
   return true
 }
 
@@ -123,9 +127,8 @@ describe('the import graph', () => {
     expect([...seen]).toEqual(
       expect.arrayContaining(['contract', 'rules', 'pass', 'platform', 'server', 'web', ...order.map((name) => `#${name}`)]),
     )
-    const onDisk = readdirSync(join(home, 'server/modules'), { withFileTypes: true })
-      .filter((e) => e.isDirectory())
-      .map((e) => e.name)
+    const onDisk = groups.flatMap((group) => readdirSync(join(home, 'server/modules', group)))
+    expect(readdirSync(join(home, 'server/modules')).sort()).toEqual(groups.toSorted())
     expect(onDisk.sort()).toEqual([...order].sort())
     expect(imports.some((i) => i.to === 'server/platform/index.ts')).toBe(true)
   })
@@ -136,6 +139,22 @@ describe('the import graph', () => {
       return why === undefined ? [] : [says(i, why)]
     })
     expect(wrong).toEqual([])
+  })
+
+  test('has no import from a higher group of modules, but for one counter', () => {
+    const rankOf = (path = '') => groups.findIndex((group) => path.startsWith(`server/modules/${group}/`))
+    const upward = imports.filter(({ from, to }) => !isTest(from) && rankOf(from) >= 0 && rankOf(to) > rankOf(from))
+    expect(upward.map(({ from, specifier }) => `${from} ${specifier}`)).toEqual([
+      'server/modules/public-services/ratings/places.ts #modules/portal/overview',
+    ])
+  })
+
+  test('keeps phone, console and screen apart, and the shared part free of them', () => {
+    const appOf = (path = '') => /^web\/(mobile|console|screen|shared)\//.exec(path)?.[1]
+    const crossing = imports.filter(
+      ({ from, to }) => !isTest(from) && appOf(from) !== undefined && ![undefined, 'shared', appOf(from)].includes(appOf(to)),
+    )
+    expect(crossing.map((i) => says(i, 'move it to web/shared'))).toEqual([])
   })
 
   test('every door named in package.json opens', () => {
@@ -247,8 +266,8 @@ describe('the platform', () => {
 })
 
 /** Migrations by their path, in the order in which they are applied. */
-const migrations = ['platform', ...order.map((name) => `modules/${name}`)].flatMap((owner) => {
-  const folder = `server/${owner}/migrations`
+const migrations = ['server/platform', ...order.map(folderOf)].flatMap((owner) => {
+  const folder = `${owner}/migrations`
   const all = existsSync(join(home, folder)) ? readdirSync(join(home, folder)) : []
   return all.toSorted().map((file) => `${folder}/${file}`)
 })
@@ -274,7 +293,7 @@ test('every table that a migration makes has its place declared, and a distribut
 test('a migration that was published stays as it is', () => {
   const now = migrations.map((file) => {
     const hash = createHash('sha256').update(readFileSync(join(home, file)))
-    return `${file.replace(/^server\/(modules\/)?/, '').replace('migrations/', '')} ${hash.digest('hex').slice(0, 12)}`
+    return `${file.replace(/^server\/(modules\/[^/]+\/)?/, '').replace('migrations/', '')} ${hash.digest('hex').slice(0, 12)}`
   })
   expect(
     published.filter((one) => !now.includes(one)),

@@ -87,7 +87,7 @@ const allowed = new Set<string>([
   'identity.listDemoPeople › face',
   // GeoReport v2 calls the place of a reported thing so; it is never where a person is.
   ...['postRequest', 'listRequests', 'getRequest', 'getRequestAsList'].map((name) => `partners.${name} › lat`),
-  ...['zh', 'en'].flatMap((language) => ['mobile', 'console', 'screen'].map((face) => `${language}/shared.json.face.${face} › face`)),
+  ...['zh', 'en'].flatMap((language) => ['mobile', 'console', 'screen'].map((face) => `i18n/${language}/shared.json.face.${face} › face`)),
 ])
 
 function wordsOf(name: string): string {
@@ -152,9 +152,9 @@ test('in no event', () => {
 })
 
 test('in no key and no text on screen', () => {
-  const entries = [join(home, 'web/shared/i18n'), join(home, 'web/intranet/words')].flatMap((folder) =>
+  const entries = [join(home, 'web/shared'), join(home, 'web/intranet/words')].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.json'))
+      .filter((file) => /\b(zh|en)\b.*json$/.test(file))
       .flatMap((file) => [...textsOf(JSON.parse(readFileSync(join(folder, file), 'utf8')), file)]),
   )
   expect(entries.length).toBeGreaterThan(100)

@@ -75,7 +75,7 @@ test('nothing that its server loads leads to them', () => {
   }
   expect(readFileSync(join(home, 'server/zoneModules.ts'), 'utf8')).not.toContain("from './intranet.ts'")
   const contracts = importsOf(home, ['contract/intranet.ts']).filter(({ to }) => !/\/(index|operation)\.ts$/.test(to ?? ''))
-  const theirs = [...innerNames.map((name) => `server/modules/${name}/`), ...contracts.map(({ to }) => to ?? 'nowhere')]
+  const theirs = [...innerNames.map((name) => `server/modules/intranet/${name}/`), ...contracts.map(({ to }) => to ?? 'nowhere')]
   expect(reached).toContain('server/modules/directory/members/index.ts')
   expect([...reached].filter((file) => file.includes('intranet') || theirs.some((start) => file.startsWith(start)))).toEqual([])
 })
@@ -88,6 +88,8 @@ test('inside, no operation of a copied module writes, and no module of the intra
   const writes = new RegExp(
     `(into |update |delete from |(insert|put|save|update)\\(\\s*')(${copied.map(({ table }) => table).join('|')})\\b`,
   )
-  const files = innerNames.flatMap((name) => filesBelow(home, `server/modules/${name}`)).filter((file) => !file.endsWith('.test.ts'))
+  const files = innerNames
+    .flatMap((name) => filesBelow(home, `server/modules/intranet/${name}`))
+    .filter((file) => !file.endsWith('.test.ts'))
   expect(files.filter((file) => writes.test(readFileSync(join(home, file), 'utf8')))).toEqual([])
 })

@@ -38,10 +38,15 @@ beforeAll(async () => {
 afterAll(() => faces.close())
 
 /** Files whose paths are no pages: addresses of other systems, of icons, and paths in the agency tree. */
-const toOthers = ['partners/announce', 'maps/tiles', 'setup/branding', 'agencies/staffing'].map((file) => `server/modules/${file}.ts`)
+const toOthers = [
+  'public-services/partners/announce',
+  'directory/maps/tiles',
+  'administration/setup/branding',
+  'directory/agencies/staffing',
+].map((file) => `server/modules/${file}.ts`)
 
 /** Their pages exist on the intranet only: two-zones.test.ts goes to some of them from 今天. */
-const isInner = (path: string) => innerModules.some(({ name }) => path.startsWith(`server/modules/${name}/`))
+const isInner = (path: string) => innerModules.some(({ name }) => path.startsWith(`server/modules/intranet/${name}/`))
 /** Where those of the intranet are sent who are told of late cases. */
 const ofInnerRoles = '/console/'
 

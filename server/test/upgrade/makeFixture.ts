@@ -22,6 +22,7 @@ import { databaseUrl, onServer } from '../database.ts'
 import { Person } from '../person.ts'
 import { type Fixture, fixturePath } from './fixture.ts'
 import { photoId, readVisible, signInSecretary } from './secretary.ts'
+import { globSync } from 'node:fs'
 
 /**
  * Areas that are kept, by code: every county and above, and the townships and villages that the demo's stories name. The whole demo is 130 MB.
@@ -49,7 +50,7 @@ async function unpack(commit: string): Promise<string> {
   run('git', 'archive', `--output=${tree}.tar`, commit)
   run('tar', '-xf', `${tree}.tar`, '-C', tree)
   await symlink(join(root, 'node_modules'), join(tree, 'node_modules'))
-  const seed = join(tree, 'server/modules/directory/areas/seed.ts')
+  const seed = join(tree, globSync('server/modules/**/areas/seed.ts', { cwd: tree })[0] ?? '')
   await writeFile(
     seed,
     (await readFile(seed, 'utf8')).replace('  return areas\n', `  return areas.filter(({ code }) => ${keptAreas}.test(code))\n`),

@@ -2,14 +2,15 @@
  * Words are complete: both languages say the same things, every word a page asks for is there, and none is kept that nobody asks for.
  * Seen to fail: with a key removed from one language, with a key misspelt in a page, with a word nobody uses, and with Chinese written into a page.
  */
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { globSync, readdirSync, readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 
 const web = fileURLToPath(new URL('../..', import.meta.url))
-const ofIntranet = readdirSync(join(web, 'intranet/words/zh')).map((file) => file.replace('.json', ''))
-const files = [...ofIntranet, ...readdirSync(join(web, 'shared/i18n/zh')).map((file) => file.replace('.json', ''))]
+/** The Chinese file of each namespace. The English one has `en` in place of `zh` in its path. */
+const chineseFiles = globSync(['intranet/words/zh/*.json', 'shared/i18n/zh/*.json', 'shared/**/i18n/*.zh.json'], { cwd: web })
+const files = chineseFiles.map((path) => basename(path).replace(/\..*/, ''))
 
 /** Leaves of the words: key → text. Lists count as one leaf a place. */
 function leaves(value: unknown, prefix: string): [string, string][] {
@@ -18,12 +19,7 @@ function leaves(value: unknown, prefix: string): [string, string][] {
 }
 
 const read = (language: 'zh' | 'en', file: string) =>
-  new Map(
-    leaves(
-      JSON.parse(readFileSync(join(web, ofIntranet.includes(file) ? 'intranet/words' : 'shared/i18n', language, `${file}.json`), 'utf8')),
-      file,
-    ),
-  )
+  new Map(leaves(JSON.parse(readFileSync(join(web, (chineseFiles[files.indexOf(file)] ?? '').replace(/\bzh\b/, language)), 'utf8')), file))
 
 const sources = readdirSync(web, { recursive: true, encoding: 'utf8' })
   .filter((path) => /\.tsx?$/.test(path) && !/^(dist|e2e|intranet.dist)\b|\.test\./.test(path))
